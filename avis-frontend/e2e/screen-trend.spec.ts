@@ -155,7 +155,7 @@ test("last night's shift, delivered late, is one tap from the alarm history", as
   for (const tag of ["flow", "pump", "mode"]) await page.getByLabel("Add a tag").selectOption(tag);
   await expectChart(page, "pump: on, off; mode: setup, automatic");
   // 90 minutes of setup, and 354 of automatic outside the gap. The last reading lasts until the end of the range.
-  await expect(page.locator(".shares").last()).toHaveText(/automatic 79\.7 %\s+setup 20\.3 %/);
+  await expect(page.locator(".shares").last()).toHaveText(/automatic 73\.[78] %\s+setup 18\.[78] %\s+no values 7\.5 %/);
   await expect(page.locator(".lane").last().locator(".state")).toHaveCount(2);
   await expect(page.locator(".outage")).toHaveCount(1);
   await expect(page.locator(".alarmed rect")).toHaveCount(1);

@@ -21,21 +21,22 @@ export async function fetchPlant() {
  *
  * In the result, `settingsOf(tag)` returns a tag's alarm limits and unit. For a service that sends only changes, `hold` is the maximum
  * interval between two readings, in milliseconds. `renamed` has the former names of services, under which the log has older values.
+ * `sources` has the connectors whose outages are gaps.
  */
 async function fetchTagFacts({ service, thing }: MachineName) {
-  const { hold, renamed, limits, units } = await fetchJson<Api.TagTagFacts>(`api/board/tags/${encodeURIComponent(service)}?${toQueryString({ machine: thing || service })}`);
+  const { hold, renamed, sources, limits, units } = await fetchJson<Api.TagTagFacts>(`api/board/tags/${encodeURIComponent(service)}?${toQueryString({ machine: thing || service })}`);
   const settingsOf = (tag: string) => {
     const field = fieldOf(tag);
     return { limits: limits.filter((limit) => limit.field === field), unit: (Object.hasOwn(units, field) && units[field]) || "" };
   };
-  return { hold, renamed, settingsOf };
+  return { hold, renamed, sources, settingsOf };
 }
 
 /** The requests of the trend views. Values come from the kanban log; limits and alarms come from the alarm rules. */
 export const trendCalls = {
   async trend(query: TrendQuestion): Promise<Trend> {
-    const { hold, renamed, settingsOf } = await fetchTagFacts(query);
-    return { ...(await fetchJson<Trend>(`api/kanban/trend?${toQueryString({ ...query, hold, renamed })}`)), ...settingsOf(query.field) };
+    const { hold, renamed, sources, settingsOf } = await fetchTagFacts(query);
+    return { ...(await fetchJson<Trend>(`api/kanban/trend?${toQueryString({ ...query, hold, renamed, sources })}`)), ...settingsOf(query.field) };
   },
   async tags(machine: MachineName): Promise<MachineTags> {
     const { renamed, settingsOf } = await fetchTagFacts(machine);

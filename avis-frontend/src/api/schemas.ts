@@ -139,7 +139,7 @@ export interface SweepPlanLine { bytes: number; example: string; files: number; 
 export interface Swept { at: string; bytes: number; cause: "full" | "rule" | "asked"; failed: number; files: number; millis: number; troubles: string[] }
 export interface TagScanMachineTags { machine: string; now: number; tags: TagScanTagValue[] }
 export interface TagScanTagValue { at: number; field: string; quality: string; value: unknown | null }
-export interface TagTagFacts { hold: number; limits: TagTagLimit[]; renamed: string; units: Record<string, string> }
+export interface TagTagFacts { hold: number; limits: TagTagLimit[]; renamed: string; sources: string; units: Record<string, string> }
 export interface TagTagLimit { field: string; high: number | null; level: string; low: number | null; rule: string }
 export interface Term { gone: ErasedCounts; keepSeconds: number; looked: string; service: string; waits: string[] }
 export interface TopologyStatus { alarm: string; at: string; draining: QueueState[]; inPlace: boolean; pending: string[]; reachable: boolean; refused: string[]; settings: string[]; settingsNotSeen: string[]; trouble: string }

@@ -8,10 +8,10 @@ import { barsOf, hashOf, sharesOf, stripesOf, withColours } from "./states";
 const point = (at: number, duration: number, state: string, more = {}) => ({ at, duration, state, min: 0, mean: 0, max: 0, gap: false, ...more });
 const line = { unit: "", from: 0, to: 10_000, reached: 0, step: 100, held: true, oldest: 0, now: 0, events: [], limits: [] };
 
-it("gives each state its share of the known time within the range", () => {
+it("gives each state its share of the whole range", () => {
   const points = [point(0, 3_000, "RUN"), point(3_000, 100, "RUN", { states: { RUN: 50, SETUP: 40 } }), point(8_000, 900, "SETUP", { gap: true })];
-  // Of the 2,000 known ms in the range, 1,050 are RUN, 940 are SETUP, and 10 belong to no named state.
-  expect(sharesOf({ points }, { from: 2_000, to: 10_000 })).toEqual([{ state: "RUN", share: 0.525 }, { state: "SETUP", share: 0.47 }, { state: null, share: 0.005 }]);
+  // Of the 8,000 ms in the range, 1,050 are RUN, 940 are SETUP, 10 belong to no named state, and the others have no values.
+  expect(sharesOf({ points }, { from: 2_000, to: 10_000 })).toEqual([{ state: "RUN", share: 0.13125 }, { state: "SETUP", share: 0.1175 }, { state: null, share: 0.00125 }]);
   expect(sharesOf({ points: [point(5, 0, "OK")] }, line)).toEqual([{ state: "OK", share: null }]);
 });
 

@@ -18,16 +18,16 @@ function addTimes(times: StateTimes, { state = null, states, duration = 0 }: Cur
   return times;
 }
 
-function toShares(times: StateTimes) {
+function toShares(times: StateTimes, whole = 0) {
   const total = [...times.values()].reduce((sum, time) => sum + time, 0);
-  return [...times].map(([state, time]) => ({ state, share: total > 0 ? time / total : null }));
+  return [...times].map(([state, time]) => ({ state, share: total > 0 ? time / Math.max(total, whole) : null }));
 }
 
 const isVisible = (point: CurvePoint, { from }: TimeRange) => point.at >= from || endOf(point) > from;
 
-/** Returns the states in the order of their appearance, each with its share of the known time. Single readings between gaps have no share. */
+/** Returns the states in the order of their appearance, each with its share of the whole range. Single readings between gaps have no share. */
 export const sharesOf = ({ points }: Pick<Trend, "points">, range: TimeRange) =>
-  toShares(points.filter((point) => isVisible(point, range)).reduce<StateTimes>((times, point) => addTimes(times, point, timeWithin(point, range) / (point.duration || 1)), new Map()));
+  toShares(points.filter((point) => isVisible(point, range)).reduce<StateTimes>((times, point) => addTimes(times, point, timeWithin(point, range) / (point.duration || 1)), new Map()), range.to - range.from);
 
 /**
  * Returns the bars of a state lane. A state that lasts `minWidth` milliseconds or more has a bar of its own. Shorter ones share bars of that

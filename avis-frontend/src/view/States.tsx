@@ -63,17 +63,20 @@ function shareText(share: number | null) {
   return share > 0 && share < 0.001 ? "< 0.1 %" : share > 0.999 && share < 1 ? "> 99.9 %" : `${Math.round(share * 1_000) / 10} %`;
 }
 
-/** Lists each state's share of the time, the largest first. A boolean has only its share of "on". */
+/** Lists each state's share of the range, the largest first, and the share without values. A boolean has only its share of "on". */
 export function StateShares({ line, range }: StatesProps) {
   const words = useWords();
   const colourOf = coloursOf(line);
-  const all = sharesOf(line, range).sort((a, b) => (b.share ?? 0) - (a.share ?? 0));
+  // A live range moves on between two requests. That time is not yet known to lack values.
+  const all = sharesOf(line, { from: range.from, to: Math.min(range.to, line.loadedRange.to) }).sort((a, b) => (b.share ?? 0) - (a.share ?? 0));
+  const withoutValues = all.reduce((rest, { share }) => rest - (share ?? 0), 1);
   const isBoolean = all.length > 0 && all.every(({ state, share }) => isBooleanState(state) && share !== null);
   const shares = isBoolean ? [all.find(({ state }) => state === "true") ?? { state: "true", share: 0 }] : all;
   return (
     <span className="shares">
       {shares.slice(0, STATE_COLOUR_COUNT).map(({ state, share }, index) => <span key={index}><i style={{ background: colourOf(state) }} /> {stateText(state, words)} {shareText(share)} </span>)}
       {shares.length > STATE_COLOUR_COUNT && words.andMore(words.format.count(shares.length - STATE_COLOUR_COUNT))}
+      {withoutValues > 1e-9 && <span className="quiet">{words.trend.withoutValues} {shareText(withoutValues)}</span>}
     </span>
   );
 }

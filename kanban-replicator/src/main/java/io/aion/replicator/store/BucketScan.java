@@ -62,6 +62,7 @@ final class BucketScan {
 
     private final LogSelection timeRange;
     private final LogScan scan;
+    private final LogScan.Scope scope;
     private final List<RawKanban> inMemory;
     /** The time before which {@link #periods} lists all periods with buckets. */
     private final long periodsEnd;
@@ -76,6 +77,7 @@ final class BucketScan {
             LogSelection timeRange, LogScan scan, List<RawKanban> inMemory, long periodsEnd, List<LogPeriod> periods) {
         this.timeRange = timeRange;
         this.scan = scan;
+        scope = scan.scope();
         this.inMemory = inMemory;
         this.periodsEnd = periodsEnd;
         this.periods = periods.stream()
@@ -95,7 +97,7 @@ final class BucketScan {
                 inMemory,
                 kanban -> kanban.section().number() >= 0
                         && (kanban.at() < timeRange.to() || kanban.section().lateMeasuredMillis() != null));
-        List<String> sections = scan.sectionKeys();
+        List<String> sections = scope.sectionKeys();
         // A scan without sections reads all buckets. Any other scan reads the buckets of its sections, plus those that
         // older releases wrote without sections (key null).
         addBucketList(sections.isEmpty() ? headers.newestFirst(timeRange) : headers.findBySection(null, timeRange));
@@ -113,7 +115,7 @@ final class BucketScan {
                     .sorted(NEWEST_FIRST)
                     .iterator());
         }
-        ByteSearch prefilter = new ByteSearch(scan.searchTexts());
+        ByteSearch prefilter = new ByteSearch(scope.searchTexts());
         for (var batch = nextBatch(contents); !batch.isEmpty(); ) {
             // The store reads the next batch while this thread inflates the current one.
             var prefetch = ForkJoinTask.adapt(() -> nextBatch(contents)).fork();
@@ -207,7 +209,7 @@ final class BucketScan {
 
     private void passToScan(List<RawKanban> batch, Predicate<RawKanban> filter) {
         for (RawKanban kanban : batch.reversed()) {
-            if (scan.acceptsService(kanban.service()) && filter.test(kanban)) {
+            if (scope.services().contains(kanban.service()) && filter.test(kanban)) {
                 scan.add(StoredKanban.of(kanban));
             }
         }

@@ -1,5 +1,6 @@
 package io.aion.replicator.store;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
@@ -7,16 +8,17 @@ import java.util.Optional;
 public interface LogScan {
 
     /**
-     * Returns the keys of the index partitions ({@link LogSection}) to read, or an empty list for all. A late kanban
-     * was measured within the time range, but sent after it. Late kanban are read from the same partitions.
+     * The kanban that a scan needs.
+     *
+     * @param sectionKeys the keys of the index partitions ({@link LogSection}) to read, or an empty list for all. A late
+     *     kanban was measured within the time range, but sent after it. Late kanban are read from the same partitions
+     * @param searchTexts strings for prefiltering. Kanban that contain none of them need not be decoded
+     * @param services the microservices that sent the kanban
      */
-    List<String> sectionKeys();
+    record Scope(List<String> sectionKeys, List<String> searchTexts, Collection<String> services) {}
 
-    /** Returns strings for prefiltering. Kanban that contain none of them need not be decoded. */
-    List<String> searchTexts();
-
-    /** Returns whether the scan needs the kanban of this microservice. */
-    boolean acceptsService(String service);
+    /** Returns which kanban the scan needs. */
+    Scope scope();
 
     /**
      * Returns whether the scan should continue. The scan has already received all kanban that are newer than the given

@@ -1,6 +1,7 @@
 package io.aion.replicator.store;
 
 import io.aion.rules.LimitTable;
+import io.aion.rules.SourceOutage;
 import io.aion.rules.TagValues;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -14,12 +15,14 @@ import org.jspecify.annotations.Nullable;
  * @param number the section, from the hash of the machine's name; -1 for a kanban without metadata
  * @param isReading whether the kanban names a machine and is not about an alarm
  * @param isAlarm whether the kanban is about an alarm
+ * @param isOutage whether the kanban records the start or the end of a {@link SourceOutage}
  * @param lateMeasuredMillis the measurement time in epoch milliseconds if the kanban was sent late, and otherwise null
  */
 public record LogSection(
         int number,
         boolean isReading,
         boolean isAlarm,
+        boolean isOutage,
         @Nullable Long lateMeasuredMillis) {
 
     /**
@@ -31,13 +34,16 @@ public record LogSection(
     /** The key of all kanban about alarms. */
     public static final String ALARMS_KEY = "alarms";
 
+    /** The key of all records of outages. */
+    public static final String OUTAGES_KEY = "outages";
+
     /** The number of sections. With more, the buckets would be smaller and compress much worse. */
     public static final int COUNT = 8;
 
     /** The key of all late kanban, and the prefix of the key for the late kanban of one section. */
     static final String LATE_KEY = "late";
     /** The section of a kanban without metadata. */
-    static final LogSection NONE = new LogSection(-1, false, false, null);
+    static final LogSection NONE = new LogSection(-1, false, false, false, null);
 
     /** Returns the index key of the section that holds a machine's kanban. */
     public static String keyOf(String machine) {
@@ -59,16 +65,18 @@ public record LogSection(
                 numberOf(machine),
                 !isAlarm && (metadata.containsKey("machine") || !machine.equals(service)),
                 isAlarm,
+                metadata.containsKey(SourceOutage.KEY),
                 measuredMillis < sentMicros / 1_000 - LATE_THRESHOLD_MILLIS ? measuredMillis : null);
     }
 
     /**
-     * Returns the index keys. For section 3, the key is {@code 3}. An alarm also has {@code alarms}, and a late kanban
-     * also has {@code late} and {@code late3}.
+     * Returns the index keys. For section 3, the key is {@code 3}. An alarm also has {@code alarms}, an outage
+     * {@code outages}, and a late kanban {@code late} and {@code late3}.
      */
     Stream<String> keys() {
+        String topic = isAlarm ? ALARMS_KEY : OUTAGES_KEY;
         return Stream.concat(
-                isAlarm ? Stream.of("" + number, ALARMS_KEY) : Stream.of("" + number),
+                isAlarm || isOutage ? Stream.of("" + number, topic) : Stream.of("" + number),
                 lateMeasuredMillis == null ? Stream.empty() : Stream.of(LATE_KEY, LATE_KEY + number));
     }
 

@@ -18,6 +18,9 @@ import java.util.Set;
  */
 final class AlarmScan implements LogScan {
 
+    /** Every alarm kanban has a field with this name. */
+    static final String SEARCH_TEXT = "since";
+
     private static final int MAX_EVENTS = 500;
 
     /**
@@ -56,19 +59,8 @@ final class AlarmScan implements LogScan {
     }
 
     @Override
-    public List<String> sectionKeys() {
-        return List.of(LogSection.ALARMS_KEY);
-    }
-
-    @Override
-    public List<String> searchTexts() {
-        // Every alarm kanban has a field with this name.
-        return List.of("since");
-    }
-
-    @Override
-    public boolean acceptsService(String service) {
-        return rules.contains(service);
+    public Scope scope() {
+        return new Scope(List.of(LogSection.ALARMS_KEY), List.of(SEARCH_TEXT), rules);
     }
 
     @Override

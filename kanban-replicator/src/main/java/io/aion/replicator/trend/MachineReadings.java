@@ -4,6 +4,7 @@ import io.aion.replicator.store.LogSection;
 import io.aion.replicator.store.StoredKanban;
 import io.aion.rules.LimitTable;
 import io.aion.rules.MachineId;
+import io.aion.rules.SourceOutage;
 import io.aion.rules.TagValues;
 import java.util.List;
 import java.util.stream.Stream;
@@ -21,7 +22,7 @@ final class MachineReadings {
     /** The machine's current and former values in {@link #groupField}; empty for any value. */
     private final List<String> groupValues;
 
-    private final ServiceRenames renames;
+    final ServiceRenames renames;
 
     /** The machine of the first accepted reading; empty until then. */
     private String selectedMachine = "";
@@ -46,11 +47,9 @@ final class MachineReadings {
     List<String> searchTexts() {
         // Numbers and booleans are not stored as text, so a text search can't find them. For a name such as
         // connector/press1, search only for the machine's own part, press1.
-        return groupValues.isEmpty()
-                ? List.of("")
-                : groupValues.stream()
-                        .map(value -> value.matches("[-0-9.]*|true|false") ? "" : MachineId.unitOf(value))
-                        .toList();
+        return (groupValues.isEmpty() ? Stream.of("") : groupValues.stream())
+                .map(value -> value.matches("[-0-9.]*|true|false") ? "" : MachineId.unitOf(value))
+                .toList();
     }
 
     /**
@@ -73,9 +72,10 @@ final class MachineReadings {
         return groupField.equals(LimitTable.MACHINE_FIELD) ? groupValues.stream() : Stream.empty();
     }
 
-    /** Rejects an empty kanban and a bare "online" notice, which would look like a full reading without any tags. */
+    /** Rejects an empty kanban, a bare "online" notice and an outage's record. Each would look like a reading without tags. */
     static boolean isReading(StoredKanban kanban) {
-        return kanban.metadata().size() > (kanban.key().equals("online") ? 1 : 0);
+        return kanban.metadata().size() > (kanban.key().equals("online") ? 1 : 0)
+                && !kanban.key().equals(SourceOutage.KEY);
     }
 
     /** Returns whether the kanban is a reading of the selected machine. The first match selects the machine. */
@@ -100,8 +100,12 @@ final class MachineReadings {
         String alarmMachine = TagValues.groupName(alarm.metadata(), groupField, "");
         return alarmMachine.isEmpty()
                 || groupValues.contains(alarmMachine)
-                || (groupValues.isEmpty()
-                        && (selectedMachine.isEmpty() || renames.isSameMachine(selectedMachine, alarmMachine)));
+                || (groupValues.isEmpty() && (selectedMachine.isEmpty() || isMachine(alarmMachine)));
+    }
+
+    /** Returns whether an identity is that of the selected machine. */
+    boolean isMachine(String identity) {
+        return groupValues.contains(identity) || renames.isSameMachine(selectedMachine, identity);
     }
 
     String machine() {

@@ -42,8 +42,7 @@ record ServiceRenames(Map<String, String> currentNames) {
     }
 
     boolean isSameMachine(String one, String other) {
-        return one.equals(other)
-                || allNames(one).contains(other)
+        return allNames(one).contains(other)
                 || allNames(other).contains(one);
     }
 }

@@ -50,18 +50,8 @@ final class TagScan implements LogScan {
     }
 
     @Override
-    public List<String> sectionKeys() {
-        return readings.sectionKeys();
-    }
-
-    @Override
-    public List<String> searchTexts() {
-        return readings.searchTexts();
-    }
-
-    @Override
-    public boolean acceptsService(String service) {
-        return readings.services.contains(service);
+    public Scope scope() {
+        return new Scope(readings.sectionKeys(), readings.searchTexts(), readings.services);
     }
 
     /**

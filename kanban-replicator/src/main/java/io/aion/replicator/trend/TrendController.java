@@ -1,13 +1,15 @@
 package io.aion.replicator.trend;
 
+import static io.aion.replicator.store.LogSection.LATE_THRESHOLD_MILLIS;
+
 import io.aion.replicator.store.KanbanStore;
 import io.aion.replicator.store.LogScan;
-import io.aion.replicator.store.LogSection;
 import io.aion.replicator.store.LogSelection;
 import io.aion.rules.LimitTable;
 import io.aion.spring.ProblemException;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -66,6 +68,7 @@ public final class TrendController {
      *     they are read from summaries
      * @param renamed the former names of microservices, as comma-separated pairs such as {@code old=new}. The kanban
      *     of those names count too
+     * @param sources the comma-separated connectors whose recorded outages are gaps in the values
      */
     @GetMapping("/api/kanban/trend")
     Trend trend(
@@ -79,7 +82,8 @@ public final class TrendController {
             @RequestParam(defaultValue = "") String rules,
             @RequestParam(defaultValue = "false") boolean exact,
             @RequestParam(defaultValue = "0") long step,
-            @RequestParam(defaultValue = "") String renamed)
+            @RequestParam(defaultValue = "") String renamed,
+            @RequestParam(defaultValue = "") String sources)
             throws InterruptedException {
         long end = effectiveEnd(to);
         long start = from > 0 ? from : end - DEFAULT_SPAN.toMillis();
@@ -95,14 +99,11 @@ public final class TrendController {
                 .collect(Collectors.toSet());
         var query = new TrendScan.TrendQuery(field, start, end, hold, ruleNames, exact, effectiveStep);
         var readings = new MachineReadings(service, by, thing, renames);
-        LogSelection selection =
-                rules.isEmpty() ? LogSelection.ALL.ofServices(Set.copyOf(readings.services)) : LogSelection.ALL;
         // Scan somewhat beyond the end, because a reading is sent after it is measured.
-        return runScan(
-                        selection,
-                        end + LogSection.LATE_THRESHOLD_MILLIS,
-                        budget -> new TrendScan(readings, query, budget))
-                .result(oldestLogMillis(), clock.millis());
+        TrendScan scan = runScan(end + LATE_THRESHOLD_MILLIS, budget -> new TrendScan(readings, query, budget));
+        List<String> connectors = List.of(StringUtils.commaDelimitedListToStringArray(sources));
+        runScan(end, budget -> new OutageScan(scan, readings, connectors, budget));
+        return scan.result(oldestLogMillis(), clock.millis());
     }
 
     /**
@@ -124,7 +125,7 @@ public final class TrendController {
         long end = effectiveEnd(to);
         Set<String> names = StringUtils.commaDelimitedListToSet(rules);
         Set<String> paths = StringUtils.commaDelimitedListToSet(fields);
-        return runScan(LogSelection.ALL, end, budget -> new AlarmScan(names, paths, from, end, budget))
+        return runScan(end, budget -> new AlarmScan(names, paths, from, end, budget))
                 .result(oldestLogMillis(), clock.millis());
     }
 
@@ -147,10 +148,7 @@ public final class TrendController {
             @RequestParam(defaultValue = "") String renamed)
             throws InterruptedException {
         var readings = new MachineReadings(service, by, thing, ServiceRenames.parse(renamed));
-        return runScan(
-                        LogSelection.ALL.ofServices(Set.copyOf(readings.services)),
-                        effectiveEnd(to) + LogSection.LATE_THRESHOLD_MILLIS,
-                        budget -> new TagScan(readings, budget::hasTimeLeft))
+        return runScan(effectiveEnd(to) + LATE_THRESHOLD_MILLIS, budget -> new TagScan(readings, budget::hasTimeLeft))
                 .result(clock.millis());
     }
 
@@ -162,14 +160,15 @@ public final class TrendController {
         return to > 0 ? Math.min(to, clock.millis()) : clock.millis();
     }
 
-    private <T extends LogScan> T runScan(LogSelection selection, long endMillis, Function<ScanBudget, T> scanFactory)
+    private <T extends LogScan> T runScan(long endMillis, Function<ScanBudget, T> scanFactory)
             throws InterruptedException {
         if (!queryPermit.tryAcquire(PERMIT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
             throw ProblemException.unavailable("too many trend queries are running. Try again in a moment.");
         }
         try {
             T scan = scanFactory.apply(new ScanBudget(nanoClock));
-            store.scan(selection.before(endMillis * 1_000), scan);
+            Set<String> services = Set.copyOf(scan.scope().services());
+            store.scan(LogSelection.ALL.ofServices(services).before(endMillis * 1_000), scan);
             return scan;
         } catch (DataAccessException e) {
             throw ProblemException.unavailable("could not read the kanban log from MongoDB. Try again later.");

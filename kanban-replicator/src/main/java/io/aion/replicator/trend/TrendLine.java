@@ -1,5 +1,6 @@
 package io.aion.replicator.trend;
 
+import io.aion.rules.SourceOutage;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +43,35 @@ final class TrendLine {
     }
 
     private TrendLine() {}
+
+    /**
+     * Interrupts the samples at the start of each outage. A source that sends only changes may have nothing to send when
+     * it returns, so its last value then continues. Any reading ends an outage too.
+     *
+     * @param samples the readings, oldest first
+     * @param outages the entries before the query's end, oldest first
+     */
+    static List<Sample> withOutages(List<Sample> samples, List<SourceOutage> outages, TrendScan.TrendQuery query) {
+        List<Sample> merged = new ArrayList<>();
+        int next = 0;
+        Sample lastValue = null;
+        boolean isInterrupted = false;
+        for (SourceOutage entry : outages) {
+            for (; next < samples.size() && samples.get(next).at() <= entry.at(); next++) {
+                merged.add(samples.get(next));
+                lastValue = samples.get(next).unchanged() ? lastValue : samples.get(next);
+                isInterrupted = false;
+            }
+            if (entry.isOpen() && !isInterrupted) {
+                merged.add(Sample.of(entry.at(), Double.NaN, false, null));
+            } else if (!entry.isOpen() && isInterrupted && lastValue != null && query.maxSilence() > 0) {
+                merged.add(new Sample(entry.at(), 0, false, null, 0, entry.at(), 0, 0, 0).withValueOf(lastValue));
+            }
+            isInterrupted = entry.isOpen();
+        }
+        merged.addAll(samples.subList(next, samples.size()));
+        return merged;
+    }
 
     /**
      * Converts samples to points. A reading without a number causes a gap in the line, and so does a long pause. A

@@ -5,6 +5,7 @@ import io.aion.replicator.store.LogScan;
 import io.aion.replicator.store.LogSection;
 import io.aion.replicator.store.StoredKanban;
 import io.aion.rules.Limit;
+import io.aion.rules.SourceOutage;
 import io.aion.rules.TagValues;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -16,7 +17,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,6 +67,8 @@ final class TrendScan implements LogScan {
 
     private final List<TrendLine.Sample> samples = new ArrayList<>();
     private final List<Trend.Event> events = new ArrayList<>();
+    /** The starts and ends of the source's outages, in any order. */
+    final List<SourceOutage> outages = new ArrayList<>();
     /** Whether the source sends only changes, so that a value stays valid until the next one. */
     private boolean sendsOnlyChanges;
     /** The time of the newest value so far that is not after {@link #coveredFrom}. */
@@ -76,6 +78,9 @@ final class TrendScan implements LogScan {
      * hit.
      */
     private long coveredFrom;
+
+    /** The time of the oldest sample. An outage that began earlier was over by then. */
+    long firstSampleAt = Long.MAX_VALUE;
 
     private int lookbackCount;
     private int addedSinceTrim;
@@ -91,41 +96,27 @@ final class TrendScan implements LogScan {
     }
 
     @Override
-    public List<String> sectionKeys() {
-        List<String> sections = readings.sectionKeys();
-        return sections.isEmpty() || query.rules().isEmpty()
-                ? sections
-                : Stream.concat(sections.stream(), Stream.of(LogSection.ALARMS_KEY))
-                        .toList();
-    }
-
-    @Override
-    public List<String> searchTexts() {
-        // Every alarm kanban has a field named "since".
-        return query.rules().isEmpty()
-                ? readings.searchTexts()
-                : Stream.concat(readings.searchTexts().stream(), Stream.of("since"))
-                        .toList();
-    }
-
-    @Override
-    public boolean acceptsService(String service) {
-        return readings.services.contains(service)
-                || service.equals(ManualAction.SERVICE)
-                || query.rules().contains(service);
+    public Scope scope() {
+        List<String> sections = new ArrayList<>(readings.sectionKeys());
+        List<String> texts = new ArrayList<>(readings.searchTexts());
+        List<String> services = new ArrayList<>(readings.services);
+        if (!query.rules().isEmpty()) {
+            // An empty list of sections already stands for all of them.
+            sections.addAll(sections.isEmpty() ? List.of() : List.of(LogSection.ALARMS_KEY));
+            texts.add(AlarmScan.SEARCH_TEXT);
+            services.add(ManualAction.SERVICE);
+            services.addAll(query.rules());
+        }
+        return new Scope(sections, texts, services);
     }
 
     @Override
     public boolean shouldContinue(long timeMillis) {
-        // A scan starts a minute after its range ends, to catch delayed readings, so the next page reads this page's
-        // oldest minute again. However slow the device is, a page must therefore cover a minute to make progress.
-        boolean hasProgressed = timeMillis < Math.max(coveredFrom, query.to() - LogSection.LATE_THRESHOLD_MILLIS);
-        if (hasProgressed && !budget.hasTimeLeft()) {
-            startPageAt(timeMillis + 1);
+        if (endsAt(timeMillis, budget)) {
             return false;
         }
         int limit = query.exact() ? MAX_EXACT_SAMPLES : MAX_SAMPLES;
-        if (hasProgressed && !isPageEnded && query.step() > 0 && budget.isSliceOver()) {
+        if (hasProgressed(timeMillis) && !isPageEnded && query.step() > 0 && budget.isSliceOver()) {
             isPageEnded = true;
             trimBefore(timeMillis + 1, limit);
         } else if (samples.size() > limit && addedSinceTrim > MAX_EXACT_SAMPLES / 10) {
@@ -142,6 +133,21 @@ final class TrendScan implements LogScan {
                 && coveredFrom - timeMillis < query.step() * MAX_POINTS;
         // A value from a backlog may be older than those that the scan has not reached yet.
         return timeMillis >= coveredFrom || (needsEarlierValue && timeMillis >= firstValueAt) || needsInterval;
+    }
+
+    /**
+     * A scan starts a minute after its range ends, to catch delayed readings, so the next page reads this page's oldest
+     * minute again. However slow the device is, a page must therefore cover a minute to make progress.
+     */
+    private boolean hasProgressed(long timeMillis) {
+        return timeMillis < Math.max(coveredFrom, query.to() - LogSection.LATE_THRESHOLD_MILLIS);
+    }
+
+    /** Returns whether a scan's time is up. If so, limits the result to the range that the scan has covered. */
+    boolean endsAt(long timeMillis, ScanBudget scanBudget) {
+        boolean isOver = hasProgressed(timeMillis) && !scanBudget.hasTimeLeft();
+        startPageAt(isOver ? timeMillis + 1 : coveredFrom);
+        return isOver;
     }
 
     /**
@@ -193,6 +199,7 @@ final class TrendScan implements LogScan {
     private void addSample(TrendLine.Sample sample, boolean isChangeOnlySource) {
         if (sample.at() < query.to()) {
             samples.add(sample);
+            firstSampleAt = Math.min(firstSampleAt, sample.at());
             addedSinceTrim++;
             lookbackCount += sample.at() < coveredFrom ? 1 : 0;
             sendsOnlyChanges |= isChangeOnlySource;
@@ -259,8 +266,11 @@ final class TrendScan implements LogScan {
         // Reverse first, so that the stable sort keeps readings of the same millisecond in order.
         Collections.reverse(samples);
         samples.sort(Comparator.comparingLong(TrendLine.Sample::at));
+        outages.removeIf(entry -> entry.at() >= query.to());
+        outages.sort(Comparator.comparingLong(SourceOutage::at));
         events.sort(Comparator.comparingLong(Trend.Event::at));
-        List<Trend.Point> rawPoints = TrendLine.toPoints(samples, coveredFrom, query, sendsOnlyChanges);
+        List<Trend.Point> rawPoints = TrendLine.toPoints(
+                TrendLine.withOutages(samples, outages, query), coveredFrom, query, sendsOnlyChanges);
         // With too many points, choose a step that yields about half the maximum.
         long autoStep = rawPoints.size() <= MAX_POINTS ? 0 : Math.ceilDiv(query.to() - coveredFrom, MAX_POINTS / 2);
         // An exact query is not downsampled. Otherwise a requested step takes precedence over the automatic one.

@@ -115,7 +115,7 @@ class RenamedTrendTest {
         int found = 0;
         for (long to = START + 75 * MINUTE; to > START; ) {
             Trend page = controller.trend(
-                    service, "heat", "machine.name", machineId, START, to, 0, "", false, MINUTE, RENAMED);
+                    service, "heat", "machine.name", machineId, START, to, 0, "", false, MINUTE, RENAMED, "");
             assertThat(page.points()).as("%s of %s", machineId, service).allMatch(point -> point.mean() == heat);
             found += page.points().stream().mapToInt(Trend.Point::count).sum();
             to = page.reached();

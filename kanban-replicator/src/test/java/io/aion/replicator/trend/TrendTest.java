@@ -84,7 +84,7 @@ class TrendTest {
         store.flush();
         writeReading(3, "'heat':5," + own);
         assertThat(formatPoints(controller.trend(
-                        "plcs", "heat", idField, machineId, START, START + 9_000, 0, "", false, 0, "")))
+                        "plcs", "heat", idField, machineId, START, START + 9_000, 0, "", false, 0, "", "")))
                 .isEqualTo("1:4 3:5");
     }
 
@@ -140,7 +140,8 @@ class TrendTest {
         // An export returns about 5,000 readings at once, so it takes two queries.
         Trend newest = heatTrend(0, 6_000, 0, true);
         assertThat(newest.reached()).isGreaterThan(START);
-        Trend rest = controller.trend("plcs", "heat", "machine.name", "", START, newest.reached(), 0, "", true, 0, "");
+        Trend rest =
+                controller.trend("plcs", "heat", "machine.name", "", START, newest.reached(), 0, "", true, 0, "", "");
         assertThat(rest.points().size() + newest.points().size()).isEqualTo(6_000);
     }
 
@@ -156,7 +157,7 @@ class TrendTest {
         write("limits", "cleared", 6, alarm("a", "heat", ",'reason':'removed'"));
         store.flush();
         assertThat(controller
-                        .trend("plcs", "heat", "machine.name", "a", START, START + 9_000, 0, "limits", false, 0, "")
+                        .trend("plcs", "heat", "machine.name", "a", START, START + 9_000, 0, "limits", false, 0, "", "")
                         .events())
                 .containsExactly(new Trend.Event(START + 1_000, "raised"), new Trend.Event(START + 5_000, "cleared"));
     }
@@ -186,8 +187,8 @@ class TrendTest {
             writeBody("plcs", "default", second, "{'heat':7,'note':'" + "x".repeat(second) + "','tank':'north'}");
         }
         store.flush();
-        assertThat(formatPoints(
-                        controller.trend("plcs", "heat", "tank", "north", START, START + 9_000, 0, "", false, 0, "")))
+        assertThat(formatPoints(controller.trend(
+                        "plcs", "heat", "tank", "north", START, START + 9_000, 0, "", false, 0, "", "")))
                 .isEqualTo("0:7 1:7 2:7 3:7 4:7 5:7");
     }
 
@@ -241,7 +242,7 @@ class TrendTest {
         store.flush();
         List<Trend.Point> all = new ArrayList<>();
         for (long to = START + 13_000_000; to > START; ) {
-            Trend part = controller.trend("plcs", "heat", "machine.name", "a", START, to, 0, "", true, 1, "");
+            Trend part = controller.trend("plcs", "heat", "machine.name", "a", START, to, 0, "", true, 1, "", "");
             assertThat(part.reached()).isLessThan(to);
             // A part ends after about 5,000 readings, and 1,000 readings share each send time.
             assertThat(part.points()).hasSizeLessThan(6_001);
@@ -296,7 +297,8 @@ class TrendTest {
         }
         // Two spellings of bit 3, which is set only in 9. It holds through the empty reading, and the null is a gap.
         for (String bit : List.of("faults.3", "faults bit3")) {
-            Trend trend = controller.trend("plcs", bit, "machine.name", "", START, START + 9_000, 0, "", false, 1, "");
+            Trend trend =
+                    controller.trend("plcs", bit, "machine.name", "", START, START + 9_000, 0, "", false, 1, "", "");
             assertThat(formatPoints(trend)).isEqualTo("| 0:0 1:1 2:1 | 4:0");
             assertThat(trend.points()).map(Trend.Point::state).containsOnly("true", "false");
         }
@@ -323,6 +325,7 @@ class TrendTest {
                 "",
                 false,
                 stepMillis,
+                "",
                 "");
     }
 
@@ -346,6 +349,7 @@ class TrendTest {
                 "",
                 exact,
                 0,
+                "",
                 "");
     }
 

@@ -321,6 +321,7 @@ class TrueSignalTest {
                         "",
                         false,
                         step * 1_000L,
+                        "",
                         "");
                 points.addAll(0, page.points());
                 end = page.reached();

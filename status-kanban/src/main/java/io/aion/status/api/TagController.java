@@ -26,9 +26,6 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 public final class TagController {
 
-    /** A connector's default interval between full readings, in seconds. */
-    private static final long DEFAULT_FULL_EVERY_SECONDS = 60;
-
     private static final Duration MAX_SILENCE = Duration.ofDays(7);
 
     private final RuleHost rules;
@@ -42,8 +39,9 @@ public final class TagController {
      * @param hold the maximum gap between readings over which the last value stays valid, in milliseconds. It is 0
      *     unless the readings are sent only on a change (the setting {@code onlyChanges})
      * @param renamed the former names of all microservices, as comma-separated pairs such as {@code old=new}
+     * @param sources the comma-separated connectors whose outages interrupt the values
      */
-    record TagFacts(List<TagLimit> limits, Map<String, String> units, long hold, String renamed) {}
+    record TagFacts(List<TagLimit> limits, Map<String, String> units, long hold, String renamed, String sources) {}
 
     /**
      * The limits of one alarm.
@@ -71,11 +69,11 @@ public final class TagController {
     TagFacts tags(@PathVariable String service, @RequestParam(defaultValue = "") String machine) {
         ServicesFile servicesFile = servicesView.currentWithRenames();
         if (!(servicesFile.microservice(service).orElse(null) instanceof Microservice source)) {
-            return new TagFacts(List.of(), Map.of(), 0, "");
+            return new TagFacts(List.of(), Map.of(), 0, "", "");
         }
-        List<TagLimit> limits = receiverNames(source)
-                .flatMap(name -> servicesFile.microservice(name).stream())
-                .filter(rule -> rule.has(Trait.RAISES_ALARMS))
+        SourceGraph graph = new SourceGraph(servicesFile);
+        List<TagLimit> limits = servicesFile.microservices().values().stream()
+                .filter(rule -> rule.has(Trait.RAISES_ALARMS) && graph.senders(rule).contains(source))
                 .flatMap(rule -> limitsOf(rule, machine))
                 .toList();
         // Only the microservice's own tag list counts. A rule does not inherit the units of its senders, because it may
@@ -83,15 +81,16 @@ public final class TagController {
         Map<String, String> units = source.readyMade()
                 .map(connector -> TagList.readUnits(rules.servicesDir(), connector))
                 .orElse(Map.of());
-        long maxSilenceMillis = new SourceGraph(servicesFile)
-                .timingSources(source).stream()
-                        .mapToLong(TagController::maxSilenceMillis)
-                        .max()
-                        .orElse(0);
+        List<Microservice> senders = graph.timingSources(source);
+        long maxSilenceMillis = senders.stream()
+                .mapToLong(TagController::maxSilenceMillis)
+                .max()
+                .orElse(0);
+        var connectors = senders.stream().filter(node -> node.has(Trait.SOURCE)).map(Microservice::name);
         String renamed = servicesFile.servicesByFormerName().entrySet().stream()
                 .map(former -> former.getKey() + "=" + former.getValue().name())
                 .collect(Collectors.joining(","));
-        return new TagFacts(limits, units, maxSilenceMillis, renamed);
+        return new TagFacts(limits, units, maxSilenceMillis, renamed, connectors.collect(Collectors.joining(",")));
     }
 
     /** Returns the ranges in an alarm rule's limit list, and the comparisons in its {@code when} condition. */
@@ -114,21 +113,8 @@ public final class TagController {
      * Without a deadband, it is silent until a value changes, so {@link #MAX_SILENCE} is allowed.
      */
     private static long maxSilenceMillis(Microservice source) {
-        if (!source.setting("onlyChanges").equals("true")) {
-            return 0;
-        }
-        String fullEvery = source.setting("fullEvery");
-        return source.setting("deadband").isEmpty()
-                ? MAX_SILENCE.toMillis()
-                // Twice the interval, converted from seconds to milliseconds.
-                : 2_000 * (fullEvery.isEmpty() ? DEFAULT_FULL_EVERY_SECONDS : Long.parseLong(fullEvery));
-    }
-
-    private static Stream<String> receiverNames(Microservice source) {
-        return source.nextService().values().stream()
-                .flatMap(List::stream)
-                .map(Microservice.Next::name)
-                .distinct();
+        long interval = SourceGraph.maxIntervalMillis(source);
+        return !source.setting("onlyChanges").equals("true") ? 0 : interval < 0 ? MAX_SILENCE.toMillis() : 2 * interval;
     }
 
     private static @Nullable Double finiteOrNull(double limit) {
