@@ -17,6 +17,9 @@ const servers = [
   broker(base + 51, () => [isBroken ? null : temp, isBroken ? "ERR" : temp, temp].map((value, index) => ({ fridge: `f${index + 1}`, temp: value }))),
   camera(base + 52, () => isBroken),
 ];
+/** A second PLC, which is never unplugged. */
+const neighbour = plc(base + 53, () => 5);
+const HALL_PORT = base + 54;
 
 const MODBUS = `host: 127.0.0.1, port: ${base + 50}, read: {temp: 40001 REAL}`;
 /** `shown` is the microservice whose `temp` the screens show. */
@@ -34,7 +37,10 @@ const PLANT = [
     `  ${name}-warm: {readyMade: {alarm: {by: ${by}, when: temp > 7, text: Too warm}}}`,
   ]),
   '  thermal: {readyMade: {compute: {set: {temp: "4"}}}, nextService: {default: [{name: eye-warm}]}}',
+  `  presses: {readyMade: {modbus: {machines: {p1: {host: 127.0.0.1, port: ${base + 50}}, p2: {host: 127.0.0.1, port: ${neighbour.port}}}, read: {temp: 40001 REAL}, onlyChanges: yes}}, nextService: {default: [{name: doubled}]}}`,
+  "  doubled: {readyMade: {compute: {set: {twice: temp * 2}}}}",
   "pages:",
+  `  hall: {port: ${HALL_PORT}, access: open, show: [{rows: machine.name, show: [{value: doubled.twice}, {tags: doubled}]}]}`,
   ...SCREENS.map(({ name, shown, by, layout, port }) => {
     const items = `[{value: ${shown}.temp, unit: °C}, {alarms: [${name}-warm]}, {tags: ${shown}}]`;
     return `  ${name}-${layout}: {port: ${port}, access: open, show: ${layout === "values" ? items : `[{${layout}: ${by}, show: ${items}}]`}}`;
@@ -61,7 +67,7 @@ async function countTicks(page: Page) {
 let original = "";
 
 test.beforeAll(async () => {
-  await Promise.all(servers.map((server) => server.plugIn()));
+  await Promise.all([...servers, neighbour].map((server) => server.plugIn()));
   original = await (await api("GET", "file")).text();
   const applied = await api("PUT", "file", `${original}\n${PLANT}\n`);
   expect(applied.status, await applied.text()).toBe(200);
@@ -69,10 +75,10 @@ test.beforeAll(async () => {
 
 test.afterAll(async () => {
   await api("PUT", "file", original);
-  for (const server of servers) server.unplug();
+  for (const server of [...servers, neighbour]) server.unplug();
   // Deletes the failed messages from the dead-letter queue, which other tests check.
   const dead = (await (await api("GET", "dead")).json()) as { id: string; service: string }[];
-  for (const { id } of dead.filter(({ service }) => SOURCES.some(({ name }) => service.startsWith(name)))) await api("DELETE", `dead/${id}`);
+  for (const { id } of dead.filter(({ service }) => service === "doubled" || SOURCES.some(({ name }) => service.startsWith(name)))) await api("DELETE", `dead/${id}`);
 });
 
 test("no layout shows the tick during a broken value or an outage of any source, and the tick returns", async ({ context, browser }) => {
@@ -131,6 +137,7 @@ test("no layout shows the tick during a broken value or an outage of any source,
     await expect(pageOf("eye", "rows").locator(".where")).not.toContainText("dead");
   });
 
+  const unpluggedAt = Date.now();
   for (const server of servers) server.unplug();
   await onEach("absent", async ({ page, name, layout }) => {
     await patiently(headline(page)).toContainText(`A source is unreachable: ${name}.`);
@@ -148,6 +155,29 @@ test("no layout shows the tick during a broken value or an outage of any source,
     await phone.close();
   });
 
+  const hall = await context.newPage();
+  const press = (name: string) => hall.locator(".thing", { hasText: name }).locator("td > span").first();
+  await test.step("of two machines that send only changes, only the absent one is unknown", async () => {
+    await hall.goto(`http://127.0.0.1:${HALL_PORT}/`);
+    await patiently(headline(hall)).toContainText("A source is unreachable: presses.");
+    await expect(press("p1")).toContainText("?");
+    await expect(press("p2")).toHaveText(/^10\s*$/);
+    await expect(hall.locator(".thing", { hasText: "p2" }).locator(".stale, .old")).toHaveCount(0);
+  });
+
   await Promise.all(servers.map((server) => server.plugIn()));
   await allIsWell("back");
+  await patiently(press("p1")).toHaveText(/^8\s*$/);
+
+  await test.step("the log has both ends of each outage, and a trend shows the gap", async () => {
+    for (const { name } of SOURCES) {
+      const logged = async () => [...(await (await api("GET", `kanban?service=${name}&key=aion-outage`)).text()).matchAll(/"open":(\w+)/g)].map((match) => match[1]);
+      // The black picture was an outage too.
+      await patiently.poll(async () => (await logged()).sort().join()).toBe(name === "eye" ? "false,false,true,true" : "false,true");
+    }
+    for (const [thing, gaps] of [["p1", 1], ["p2", 0]] as const) {
+      const trend = await hall.request.get(`http://127.0.0.1:${HALL_PORT}/aion/trend/doubled?field=twice&by=machine.name&thing=${thing}&from=${unpluggedAt - 1_000}`);
+      expect(((await trend.json()) as { points: { gap: boolean }[] }).points.filter(({ gap }) => gap)).toHaveLength(gaps);
+    }
+  });
 });

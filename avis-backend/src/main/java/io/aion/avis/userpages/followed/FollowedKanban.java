@@ -5,6 +5,7 @@ import io.aion.kanban.Kanban;
 import io.aion.log.LogPosition;
 import io.aion.rules.LimitTable;
 import io.aion.rules.MachineId;
+import io.aion.rules.SourceOutage;
 import io.aion.rules.TagValues;
 import io.aion.services.ServicesFile;
 import io.aion.services.ShowItem;
@@ -95,7 +96,7 @@ public final class FollowedKanban {
         // detected as a gap.
         long position = clock.millis() * 1_000;
         LatestPageData.Stored stored =
-                load().orElse(new LatestPageData.Stored(null, position, List.of(), Map.of(), List.of()));
+                load().orElse(new LatestPageData.Stored(null, position, List.of(), Map.of(), List.of(), Map.of()));
         recent = new RecentItems<>(
                 MAX_RECENT_KANBAN, MAX_RECENT_BYTES, kanban -> kanban.json().length(), position);
         latestData = new LatestPageData(stored);
@@ -143,9 +144,12 @@ public final class FollowedKanban {
             List<FieldPath> shownFields = fields.stream()
                     .filter(field -> field.service().equals(logged.service()))
                     .toList();
-            // A null entry is a receipt: it only records that a kanban was handled without an output. It has nothing to
-            // show.
-            if (logged.entry() != null && sourceServices.contains(logged.service())) {
+            if (logged.key().connectionKey().equals(SourceOutage.KEY)) {
+                logged.content()
+                        .flatMap(content -> SourceOutage.of(logged.service(), content.metadata(), logged.sentAt(clock)))
+                        .ifPresent(latestData::add);
+            } else if (logged.entry() != null && sourceServices.contains(logged.service())) {
+                // A null entry is a receipt: it only records that a kanban was handled without an output.
                 logged.content().ifPresent(content -> add(logged, content, shownFields, isLive));
                 hasUnsavedChanges = true;
             }
@@ -284,6 +288,11 @@ public final class FollowedKanban {
                         recent.since(0).items().reversed().stream()
                                 .filter(kanban -> kanban.service().equals(service)))
                 .toList();
+    }
+
+    /** Returns the start of each recorded outage that has not ended. */
+    public synchronized List<SourceOutage> outages() {
+        return List.copyOf(latestData.outages.values());
     }
 
     public synchronized Optional<FieldValue> value(FieldPath field) {

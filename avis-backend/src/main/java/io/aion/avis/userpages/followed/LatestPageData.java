@@ -1,6 +1,7 @@
 package io.aion.avis.userpages.followed;
 
 import io.aion.log.LogPosition;
+import io.aion.rules.SourceOutage;
 import io.aion.services.ShowItem.FieldPath;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -25,6 +26,8 @@ public final class LatestPageData {
     private final Map<String, LatestKanban> latestByService = new HashMap<>();
     private final Map<String, FieldValue> valuesByField = new HashMap<>();
     private final ThingValues things;
+    /** The starts of the outages that have not ended. */
+    final Map<String, SourceOutage> outages = new HashMap<>();
     /** The position at which a kanban was last dropped. A browser at an earlier position may have missed it. */
     private long gapPosition;
 
@@ -38,19 +41,22 @@ public final class LatestPageData {
      * @param kanban the latest kanban of each microservice
      * @param values the latest value of each field, by field path
      * @param things the values of a dashboard's tiles and rows; null if an earlier release wrote the file
+     * @param outages the open outages; null if an earlier release wrote the file
      */
     record Stored(
             @Nullable LogPosition read,
             long hole,
             List<LatestKanban> kanban,
             Map<String, FieldValue> values,
-            @Nullable List<ThingValues.Stored> things) {}
+            @Nullable List<ThingValues.Stored> things,
+            @Nullable Map<String, SourceOutage> outages) {}
 
     LatestPageData(Stored stored) {
         gapPosition = stored.hole();
         stored.kanban().forEach(latest -> latestByService.put(latest.kanban().service(), latest));
         valuesByField.putAll(stored.values());
         things = new ThingValues(Objects.requireNonNullElse(stored.things(), List.of()));
+        outages.putAll(Objects.requireNonNullElse(stored.outages(), Map.of()));
     }
 
     ThingValues things() {
@@ -63,7 +69,8 @@ public final class LatestPageData {
                 gapPosition,
                 List.copyOf(latestByService.values()),
                 Map.copyOf(valuesByField),
-                things.toStored());
+                things.toStored(),
+                Map.copyOf(outages));
     }
 
     void keepOnly(Set<String> services, Set<FieldPath> fields) {
@@ -94,6 +101,10 @@ public final class LatestPageData {
         }
     }
 
+    void add(SourceOutage entry) {
+        outages.compute(entry.connector() + " " + entry.machine(), (_, _) -> entry.isOpen() ? entry : null);
+    }
+
     /** Drops a microservice's latest kanban, and records a gap at this position. */
     void drop(String service, long position) {
         latestByService.remove(service);
@@ -102,10 +113,11 @@ public final class LatestPageData {
 
     /**
      * Drops the latest kanban of all microservices, after log entries were skipped. Field values stay, because pages
-     * show each value with its age.
+     * show each value with its age. The outages go, because others may have begun unseen.
      */
     void dropAll(long position) {
         latestByService.clear();
+        outages.clear();
         gapPosition = position;
     }
 

@@ -1,6 +1,5 @@
 package io.aion.avis.userpages.pipeline;
 
-import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
 import io.aion.services.SourceGraph;
 import io.aion.spring.DeviceTrouble;
@@ -89,10 +88,8 @@ public final class PlantWatch implements AutoCloseable {
      * {@code machines}, an outage does not count, because the other machines may still be reachable.
      */
     static boolean disablesControls(DeviceTrouble trouble, ServicesFile file) {
-        boolean hasMachineList = file.microservice(trouble.subject())
-                .flatMap(Microservice::readyMade)
-                .filter(connector -> connector.settings().containsKey("machines"))
-                .isPresent();
+        boolean hasMachineList = file.microservice(trouble.subject()).stream()
+                .anyMatch(connector -> !connector.setting("machines").isEmpty());
         return trouble.figures().getOrDefault("number", 0.0) == 1
                 && (trouble.kind() == PipelineTrouble.DOWN
                         || (trouble.kind() == PipelineTrouble.OUTAGE && !hasMachineList));

@@ -1,6 +1,8 @@
 package io.aion.avis.userpages.pipeline;
 
 import io.aion.catalog.Trait;
+import io.aion.rules.MachineId;
+import io.aion.rules.SourceOutage;
 import io.aion.services.Microservice;
 import io.aion.services.NamedFiles;
 import io.aion.services.SourceGraph;
@@ -8,6 +10,8 @@ import io.aion.spring.DeviceTrouble;
 import io.aion.spring.PipelineTrouble;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -31,18 +35,48 @@ public record SourceHealth(
      * @param holdsSince a value from this time on is current at any age, because its source would have sent a change
      * @param mayBeIdle whether a value up to {@code lostUntil} may as well be the steady value of another, healthy
      *     machine. Such a value is only old, because no reading may replace it for days
+     * @param absentSince when each unreachable machine's outage began. These outages count in no other component
      */
-    public record Validity(long lostUntil, long holdsSince, boolean mayBeIdle) {
+    public record Validity(long lostUntil, long holdsSince, boolean mayBeIdle, Map<String, Long> absentSince) {
 
-        /** Returns whether a value of this time must not be shown. */
-        public boolean isLost(long at) {
-            return at <= lostUntil && !mayBeIdle;
+        /** Returns whether a value of this time and machine must not be shown. The machine is an identity or a unit. */
+        public boolean isLost(long at, String machine) {
+            return (at <= lostUntil && !mayBeIdle) || at <= absentSince.getOrDefault(machine, Long.MIN_VALUE);
         }
     }
 
-    /** Returns the facts about the values of a microservice. */
-    public Validity validityOf(String service) {
+    /**
+     * Returns the facts about the values of a microservice. A health alert says that a connector has an outage, and the
+     * recorded outages say of which machines. Without such a record, the alert applies to all of them.
+     *
+     * @param recorded the start of each recorded outage that has not ended; empty if the values' machine is unknown
+     */
+    public Validity validityOf(String service, List<SourceOutage> recorded) {
         List<Microservice> path = graph.pathTo(service);
+        Map<String, Long> absentSince = new HashMap<>();
+        List<DeviceTrouble> others = new ArrayList<>(troubles);
+        var connectors = path.stream().allMatch(SourceHealth::keepsOrigin) ? path : List.<Microservice>of();
+        for (DeviceTrouble alert :
+                outagesOf(connectors.stream().map(Microservice::name).toList())) {
+            for (SourceOutage outage : recorded) {
+                if (alert.kind() == PipelineTrouble.OUTAGE && alert.subject().equals(outage.connector())) {
+                    absentSince.put(outage.machine(), outage.at());
+                    absentSince.put(MachineId.unitOf(outage.machine()), outage.at());
+                    others.remove(alert);
+                }
+            }
+        }
+        return new SourceHealth(graph, others, runningSince, servicesDir).validityOf(path, absentSince);
+    }
+
+    /** Returns whether a microservice's kanban name the machine of all their values. Others may mix or rename machines. */
+    private static boolean keepsOrigin(Microservice node) {
+        boolean mayMix =
+                !node.setting("keep").isEmpty() || (node.setting("set") + node.setting("drop")).contains("machine");
+        return node.has(Trait.REACHES_MACHINE) || (node.isRule() && node.has(Trait.HANDS_ON_EACH) && !mayMix);
+    }
+
+    private Validity validityOf(List<Microservice> path, Map<String, Long> absentSince) {
         // A value that arrives during an outage comes from another machine, unless a window has made it from nothing.
         boolean isAllLost = path.stream().anyMatch(node -> node.isWindow() && !graph.hasManyOrigins(node));
         long lostUntil = Long.MIN_VALUE;
@@ -66,7 +100,7 @@ public record SourceHealth(
         boolean mayBeIdle = sources.stream()
                 .filter(graph::sendsEachChange)
                 .anyMatch(node -> sources.size() > 1 || !(node.setting("machines") + node.setting("units")).isEmpty());
-        return new Validity(lostUntil, holdsSince, mayBeIdle);
+        return new Validity(lostUntil, holdsSince, mayBeIdle, absentSince);
     }
 
     /** Returns the alerts about those of the microservices that are down, or can't reach their remote system. */

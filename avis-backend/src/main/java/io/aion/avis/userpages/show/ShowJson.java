@@ -37,7 +37,9 @@ final class ShowJson {
     private final Optional<List<PlantAlarm>> currentAlarms;
 
     private final SourceHealth sources;
-    private final Map<String, SourceHealth.Validity> validityByService = new HashMap<>();
+    /** For each microservice, the facts about values whose machine is known, and about the others. */
+    private final Map<String, SourceHealth.Validity> validities = new HashMap<>();
+
     private final long now;
     /** The name of the thing that each alarm belongs to. It is filled while the things are serialized. */
     private final Map<PlantAlarm, String> thingNamesByAlarm = new HashMap<>();
@@ -63,7 +65,7 @@ final class ShowJson {
             if (item instanceof ShowItem.Reading reading) {
                 pipeline.followed()
                         .value(reading.field())
-                        .ifPresent(value -> putLatest(json, reading.field().service(), value, value.isStale(now)));
+                        .ifPresent(value -> putLatest(json, reading.field().service(), "", value, value.isStale(now)));
             } else {
                 putLastWrite(json, ShowControls.Control.standalone(item));
             }
@@ -182,12 +184,14 @@ final class ShowJson {
     }
 
     private void putThing(ObjectNode json, ShowItem.Repeat repeat, ShownThings things, Thing thing) {
+        String machine = repeat.by().matches("machine\\.(name|unit)") ? thing.name() : "";
         ArrayNode states = json.put("name", thing.name()).putArray("states");
         for (ShowItem item : withoutTags(repeat.show())) {
             ObjectNode state = states.addObject();
             if (item instanceof ShowItem.Reading reading) {
                 things.value(thing, reading.field())
-                        .ifPresent(value -> putLatest(state, reading.field().service(), value, value.isOverdue(now)));
+                        .ifPresent(value ->
+                                putLatest(state, reading.field().service(), machine, value, value.isOverdue(now)));
             } else {
                 putLastWrite(state, new ShowControls.Control(item, Map.of(repeat.by(), thing)));
             }
@@ -195,14 +199,12 @@ final class ShowJson {
         for (ShowItem.Tags tags : ShowItem.ofType(ShowItem.Tags.class, repeat.show())) {
             // Every kanban about a thing contains the thing's name. The name field's time is therefore the time of the
             // thing's last kanban.
-            things.value(
-                            thing,
-                            ThingField.nameField(tags.service(), repeat.by()).field())
-                    .ifPresent(name -> putLatest(
-                            json.withArray("tags").addObject().put("service", tags.service()),
-                            tags.service(),
-                            name,
-                            name.isOverdue(now)));
+            String service = tags.service();
+            var name = things.value(thing, ThingField.nameField(service, repeat.by()).field());
+            if (name.isPresent()) {
+                ObjectNode entry = json.withArray("tags").addObject().put("service", service);
+                putLatest(entry, service, machine, name.get(), name.get().isOverdue(now));
+            }
         }
         ArrayNode alarmList = json.putArray("alarms");
         for (PlantAlarm alarm : things.alarms(thing)) {
@@ -211,12 +213,16 @@ final class ShowJson {
         }
     }
 
-    private void putLatest(ObjectNode json, String service, FieldValue value, boolean isLate) {
-        SourceHealth.Validity validity = validityByService.computeIfAbsent(service, sources::validityOf);
+    private void putLatest(ObjectNode json, String service, String machine, FieldValue value, boolean isLate) {
+        SourceHealth.Validity validity = validities.computeIfAbsent(
+                service + machine.isEmpty(),
+                _ -> sources.validityOf(
+                        service,
+                        machine.isEmpty() ? List.of() : pipeline.followed().outages()));
         json.putObject("latest")
                 .put("json", value.json())
                 .put("at", value.at())
-                .put("lost", validity.isLost(value.at()))
+                .put("lost", validity.isLost(value.at(), machine))
                 .put("old", value.at() <= validity.lostUntil() || (isLate && value.at() < validity.holdsSince()));
     }
 

@@ -56,8 +56,8 @@ public final class ShowTrends {
         List<JsonNode> limits = limitsByField(tagMetadata).getOrDefault(Limit.fieldOf(field), List.of());
         Stream.of("field", "from", "to", "exact", "step").forEach(name -> query.put(name, requestParam.apply(name)));
         // `hold` is how long a source that sends only changes may be silent, in milliseconds.
-        query.put("hold", tagMetadata.path("hold").asString());
-        query.put("renamed", tagMetadata.path("renamed").asString(""));
+        Stream.of("hold", "renamed", "sources")
+                .forEach(name -> query.put(name, tagMetadata.path(name).asString("")));
         // The query parameter `rules` adds the alarm events of these rules to the trend. A caller that sets `step` (the
         // milliseconds per point) fetches the trend in parts, and gets the events from the alarm history instead.
         if (requestParam.apply("step").isEmpty()) {
@@ -87,11 +87,13 @@ public final class ShowTrends {
         query.put("renamed", tagMetadata.path("renamed").asString(""));
         ObjectNode response = pipeline.calls().queryLog("tags", query);
         Map<String, List<JsonNode>> limits = limitsByField(tagMetadata);
-        var validity = pipeline.plant().sources(pipeline.feed().servicesFile()).validityOf(service);
+        var health = pipeline.plant().sources(pipeline.feed().servicesFile());
+        var validity = health.validityOf(service, pipeline.followed().outages());
+        String machine = response.path("machine").asString();
         for (JsonNode tag : response.path("tags")) {
             String field = tag.path("field").asString();
             ((ObjectNode) tag)
-                    .put("lost", validity.isLost(tag.path("at").asLong()))
+                    .put("lost", validity.isLost(tag.path("at").asLong(), machine))
                     .put("holds", tag.path("at").asLong() >= validity.holdsSince())
                     .put("unit", unit(service, field, tagMetadata))
                     .putPOJO("limits", limits.getOrDefault(Limit.fieldOf(field), List.of()));

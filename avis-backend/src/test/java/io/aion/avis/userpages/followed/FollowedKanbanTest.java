@@ -10,6 +10,7 @@ import io.aion.kanban.Trail;
 import io.aion.log.LogEntry;
 import io.aion.log.LogPosition;
 import io.aion.messaging.message.TrailHeaders;
+import io.aion.rules.SourceOutage;
 import io.aion.services.ShowItem.FieldPath;
 import io.aion.services.parser.ServicesParser;
 import io.aion.spring.AionHome;
@@ -95,6 +96,18 @@ class FollowedKanbanTest {
         assertThat(followed.latestKanban("door")).isEmpty();
         assertThat(followed.since(before, DOOR).servicesWithGap()).isEqualTo(DOOR);
         assertThat(followed.since(followed.position(), DOOR).servicesWithGap()).isEmpty();
+    }
+
+    @Test
+    void anOutageSurvivesARestartAndReachesNoPage() throws IOException {
+        for (String machine : Set.of("door/1", "door/2")) {
+            emit("door", SourceOutage.KEY, "{'aion-outage':{'machine':'" + machine + "','open':true}}", Duration.ZERO);
+        }
+        restartAfter(Duration.ofDays(3));
+        emit("door", SourceOutage.KEY, "{'aion-outage':{'machine':'door/1','open':false}}", Duration.ZERO);
+
+        assertThat(followed.outages()).map(SourceOutage::machine).containsExactly("door/2");
+        assertThat(followed.latestKanban("door")).isEmpty();
     }
 
     @Test
@@ -241,6 +254,10 @@ class FollowedKanbanTest {
      * {@code sinceFlowBegan} ago. The metadata is JSON with single quotes.
      */
     private void emit(String service, String metadata, Duration sinceFlowBegan) {
+        emit(service, "default", metadata, sinceFlowBegan);
+    }
+
+    private void emit(String service, String key, String metadata, Duration sinceFlowBegan) {
         Trail trail = Trail.first(
                 KanbanId.newFlowId(Clock.offset(clock, sinceFlowBegan.negated())), service, 1, clock.millis() * 1_000);
         byte[] body = ("{'metadata':" + metadata + "}").replace('\'', '"').getBytes(StandardCharsets.UTF_8);
@@ -249,7 +266,7 @@ class FollowedKanbanTest {
                 0,
                 TrailHeaders.toProperties(trail, KanbanCodec.JSON_CONTENT_TYPE),
                 "after." + service,
-                "default.1",
+                key + ".1",
                 body);
         followed.add(LoggedKanban.of(entry), LogPosition.of(entry), true);
     }
