@@ -42,7 +42,6 @@ record ServiceRenames(Map<String, String> currentNames) {
     }
 
     boolean isSameMachine(String one, String other) {
-        return allNames(one).contains(other)
-                || allNames(other).contains(one);
+        return allNames(one).contains(other) || allNames(other).contains(one);
     }
 }

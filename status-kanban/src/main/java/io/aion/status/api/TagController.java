@@ -73,7 +73,8 @@ public final class TagController {
         }
         SourceGraph graph = new SourceGraph(servicesFile);
         List<TagLimit> limits = servicesFile.microservices().values().stream()
-                .filter(rule -> rule.has(Trait.RAISES_ALARMS) && graph.senders(rule).contains(source))
+                .filter(rule ->
+                        rule.has(Trait.RAISES_ALARMS) && graph.senders(rule).contains(source))
                 .flatMap(rule -> limitsOf(rule, machine))
                 .toList();
         // Only the microservice's own tag list counts. A rule does not inherit the units of its senders, because it may

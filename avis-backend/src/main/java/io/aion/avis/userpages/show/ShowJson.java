@@ -200,7 +200,8 @@ final class ShowJson {
             // Every kanban about a thing contains the thing's name. The name field's time is therefore the time of the
             // thing's last kanban.
             String service = tags.service();
-            var name = things.value(thing, ThingField.nameField(service, repeat.by()).field());
+            var name = things.value(
+                    thing, ThingField.nameField(service, repeat.by()).field());
             if (name.isPresent()) {
                 ObjectNode entry = json.withArray("tags").addObject().put("service", service);
                 putLatest(entry, service, machine, name.get(), name.get().isOverdue(now));
