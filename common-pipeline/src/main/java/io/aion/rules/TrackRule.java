@@ -79,7 +79,8 @@ final class TrackRule implements Rule {
 
         Map<String, @Nullable Object> entry = scene.toState();
         entry.putAll(Map.of(LINES_KEY, lineTexts, INTERVAL_KEY, meanInterval, ARRIVED_KEY, input.arrivedAt()));
-        entry.put(TOO_FAST_KEY, scene.hasTooFastObject() ? input.arrivedAt() : Metadata.getLong(stored, TOO_FAST_KEY, 0));
+        entry.put(
+                TOO_FAST_KEY, scene.hasTooFastObject() ? input.arrivedAt() : Metadata.getLong(stored, TOO_FAST_KEY, 0));
         return state.withEvictions(new Step(
                 List.of(RuleOutput.of(input.kanban(), Kanban.DEFAULT_KEY, metadata, input.time())),
                 Map.of(camera, new StateEntry(entry, StateEntry.NEVER, false)),
@@ -102,11 +103,13 @@ final class TrackRule implements Rule {
                 .map(name -> "gets fewer than 2 frames a second from '" + name + "', so its counts may be too low."
                         + " Shorten the camera's 'every', or use a faster model")
                 .or(() -> state.entries().keySet().stream()
-                        .filter(name -> Math.abs(now - Metadata.getLong(state.value(name), TOO_FAST_KEY, 0)) < ALERT_MILLIS)
+                        .filter(name ->
+                                Math.abs(now - Metadata.getLong(state.value(name), TOO_FAST_KEY, 0)) < ALERT_MILLIS)
                         .sorted()
                         .findFirst()
-                        .map(name -> "can't follow objects of '" + name + "' that move more than their own length between"
-                                + " two frames, so its counts may be wrong. Shorten the camera's 'every'"));
+                        .map(name ->
+                                "can't follow objects of '" + name + "' that move more than their own length between"
+                                        + " two frames, so its counts may be wrong. Shorten the camera's 'every'"));
     }
 
     /** Returns the camera, or else the machine, the MQTT device or the sender. */

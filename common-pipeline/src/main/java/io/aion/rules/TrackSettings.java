@@ -18,7 +18,8 @@ import java.util.regex.Pattern;
  * @param labels the labels to follow, or none to follow every box
  * @param countedLabels the labels that get totals of their own
  */
-record TrackSettings(List<String> labels, List<String> countedLabels, Map<String, Line> lines, Map<String, Zone> zones) {
+record TrackSettings(
+        List<String> labels, List<String> countedLabels, Map<String, Line> lines, Map<String, Zone> zones) {
 
     private static final int MAX_SHAPES = 20;
     private static final int MAX_CORNERS = 100;
@@ -32,10 +33,12 @@ record TrackSettings(List<String> labels, List<String> countedLabels, Map<String
             Set.of("boxes", "camera", "at", "clock", "machine", "mqtt", "window", "alarm");
 
     static TrackSettings of(RuleSettings settings) {
-        List<String> labels = settings.getList("label").stream().map(Object::toString).toList();
+        List<String> labels =
+                settings.getList("label").stream().map(Object::toString).toList();
         boolean isByLabel = Boolean.parseBoolean(settings.text("byLabel"));
         if (isByLabel && !settings.has("label")) {
-            settings.addError("'byLabel' needs 'label'", "list the labels to count, as in: label: [car, truck]", "byLabel");
+            settings.addError(
+                    "'byLabel' needs 'label'", "list the labels to count, as in: label: [car, truck]", "byLabel");
         }
         if (labels.isEmpty() && settings.has("label")) {
             settings.addError("'label' is empty", "name a label, or remove the key to follow every box", "label");

@@ -177,7 +177,8 @@ class TrackRuleTest {
             frame(box(i < 5 ? "car" : "Truck", 0.9, 0.1 + i * 0.07, 0.5, 0.15, 0.08));
             bench.change(ROAD);
         }
-        assertThat(last("road")).isEqualTo(json("{in: 1, out: 0, labels: {car: {in: 0, out: 0}, truck: {in: 0, out: 0}}}"));
+        assertThat(last("road"))
+                .isEqualTo(json("{in: 1, out: 0, labels: {car: {in: 0, out: 0}, truck: {in: 0, out: 0}}}"));
 
         emptyFrames(11);
         assertThat(last("road.labels")).isEqualTo(json("{car: {in: 0, out: 0}, truck: {in: 1, out: 0}}"));
@@ -226,9 +227,11 @@ class TrackRuleTest {
         }
         Rule rule = RuleBench.rule(ROAD);
 
-        assertThat(rule.healthAlert(bench.state, RuleBench.ZERO + time).isPresent()).isEqualTo(isRaised);
+        assertThat(rule.healthAlert(bench.state, RuleBench.ZERO + time).isPresent())
+                .isEqualTo(isRaised);
         assertThat(Long.valueOf(objects).equals(last("road.in"))).isNotEqualTo(isRaised);
-        assertThat(rule.healthAlert(bench.state, RuleBench.ZERO + time + 600_000)).isEmpty();
+        assertThat(rule.healthAlert(bench.state, RuleBench.ZERO + time + 600_000))
+                .isEmpty();
     }
 
     /** An object has left a zone when it has not been seen there for 1.2 s. */

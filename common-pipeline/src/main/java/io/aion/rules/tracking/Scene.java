@@ -59,7 +59,11 @@ public final class Scene {
      *
      * @param countedLabels the labels that get totals of their own, in any case
      */
-    public Scene(Map<String, Line> lines, Map<String, Zone> zones, List<String> countedLabels, Map<String, @Nullable Object> state) {
+    public Scene(
+            Map<String, Line> lines,
+            Map<String, Zone> zones,
+            List<String> countedLabels,
+            Map<String, @Nullable Object> state) {
         this.countedLabels = countedLabels;
         this.lines = lines;
         this.zones = zones;
@@ -85,7 +89,8 @@ public final class Scene {
         state.put("tracks", tracker.tracks.stream().map(Track::toState).toList());
         state.put("clutter", tracker.clutter.spots.stream().map(Spot::toState).toList());
         state.put("starts", speedWatch.previous.stream().map(Spot::toState).toList());
-        state.put("earlierStarts", speedWatch.earlier.stream().map(Spot::toState).toList());
+        state.put(
+                "earlierStarts", speedWatch.earlier.stream().map(Spot::toState).toList());
         return state;
     }
 
@@ -195,7 +200,8 @@ public final class Scene {
     }
 
     static Point point(List<?> list, int index) {
-        return new Point(number(list, index).doubleValue(), number(list, index + 1).doubleValue());
+        return new Point(
+                number(list, index).doubleValue(), number(list, index + 1).doubleValue());
     }
 
     /** Reads a stored object whose values are pairs of whole numbers. */

@@ -31,8 +31,10 @@ final class SpeedWatch {
     private static boolean isPath(Spot first, Spot second, Spot third) {
         double share = (double) (second.since() - first.since()) / (third.since() - first.since());
         Point expected = new Point(
-                first.center().x() + share * (third.center().x() - first.center().x()),
-                first.center().y() + share * (third.center().y() - first.center().y()));
+                first.center().x()
+                        + share * (third.center().x() - first.center().x()),
+                first.center().y()
+                        + share * (third.center().y() - first.center().y()));
         return Math.abs(third.since() - first.since()) <= 2 * Tracker.DOUBT_MILLIS
                 && second.distanceTo(first.center()) > 2 * Tracker.JITTER
                 && second.distanceTo(expected) < Tracker.JITTER;

@@ -66,7 +66,8 @@ class PayloadPoliciesTest {
 
         assertThat(apply("readyMade: {compute: {set: {a: b}}}" + receiver, true).keepSeconds())
                 .isEqualTo(86_400);
-        assertThat(apply("readyMade: {camera: {url: a.mp4}}" + receiver, true).keepSeconds()).isEqualTo(86_400);
+        assertThat(apply("readyMade: {camera: {url: a.mp4}}" + receiver, true).keepSeconds())
+                .isEqualTo(86_400);
     }
 
     @Test

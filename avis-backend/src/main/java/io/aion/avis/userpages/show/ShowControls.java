@@ -245,7 +245,11 @@ final class ShowControls {
                     JsonNode deadLetter = deadLetterOf(flowId);
                     if (deadLetter.isObject() || elapsedNanos >= timeoutNanos) {
                         boolean isExpired = isMqtt && hasTimeout && elapsedNanos > MAX_COMMAND_AGE.toNanos();
-                        setOutcome(control, flowId, deadLetter.isObject() && !isExpired ? "refused" : "unknown", deadLetter);
+                        setOutcome(
+                                control,
+                                flowId,
+                                deadLetter.isObject() && !isExpired ? "refused" : "unknown",
+                                deadLetter);
                         return;
                     }
                 }
@@ -273,8 +277,9 @@ final class ShowControls {
         String cause = deadLetter.path("cause").asString("");
         lastWrites.computeIfPresent(
                 control,
-                (_, last) ->
-                        last.flow.equals(flowId) ? new Write(flowId, state, clock.millis(), reason, cause, last.qos) : last);
+                (_, last) -> last.flow.equals(flowId)
+                        ? new Write(flowId, state, clock.millis(), reason, cause, last.qos)
+                        : last);
         pipeline.changes().raise();
     }
 }
