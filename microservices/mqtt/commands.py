@@ -10,6 +10,7 @@ import aion
 from paho.mqtt.reasoncodes import ReasonCode
 from readymade import tcp, template
 from readymade.batches import Batch
+from readymade.commands import CommandError
 from readymade.mqtt_connection import Connection, Message
 
 
@@ -27,7 +28,7 @@ def deadline(work: aion.Work) -> float:
     """Returns the time on the monotonic clock after which the kanban must not arrive. Raises GiveUp if the kanban has expired."""
     end = template.deadline(work, seconds) if (seconds := _max_age(work)) else math.inf
     if time.monotonic() > end:
-        raise aion.GiveUp(f"the command expired, because the MQTT broker did not confirm it within {seconds} s; send a new command")
+        raise CommandError("expired", f"the command expired, because the MQTT broker did not confirm it within {seconds} s; send a new command")
     return max(end, time.monotonic() + tcp.MIN_DELIVERY_SECONDS)
 
 

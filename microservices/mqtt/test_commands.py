@@ -35,7 +35,7 @@ def test_command_expires_behind_a_slow_backlog(device, broker):  # noqa: F811
     device.await_handled(device.put({"n": 0}))
     for n in range(1, 9):
         device.put({"n": n})
-    expiring = device.put(command(99, 2))
+    device.put(command(99, 2))
     device.put({"n": 9})
     assert [int(broker.next().payload) for _ in range(10)] == list(range(10))
-    assert device.take_dead()[0] == expiring
+    assert device.take_dead_cause() == "expired"

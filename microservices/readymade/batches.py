@@ -15,6 +15,7 @@ from typing import TypeVar
 
 import aion
 
+from readymade.commands import CommandError
 from readymade.retry import Backoff, TryLater
 
 BURST_GAP_SECONDS = 0.01  # maximum time between two kanban of the same burst
@@ -55,7 +56,8 @@ class Batch:
             try:
                 results.append((work, prepare(work)))
             except aion.GiveUp as refusal:
-                self.give_up(work, str(refusal))
+                # A command's error carries the cause for its dead letter.
+                self._callbacks.pop(work)(refusal if isinstance(refusal, CommandError) else aion.GiveUp(str(refusal)))
         return results
 
     def _halves(self) -> tuple["Batch", "Batch"]:

@@ -244,7 +244,8 @@ final class ShowControls {
                     nextPollNanos = Math.min(2 * nextPollNanos, timeoutNanos);
                     JsonNode deadLetter = deadLetterOf(flowId);
                     if (deadLetter.isObject() || elapsedNanos >= timeoutNanos) {
-                        boolean isExpired = isMqtt && hasTimeout && elapsedNanos > MAX_COMMAND_AGE.toNanos();
+                        boolean isExpired =
+                                isMqtt && deadLetter.path("cause").asString("").equals("expired");
                         setOutcome(
                                 control,
                                 flowId,
