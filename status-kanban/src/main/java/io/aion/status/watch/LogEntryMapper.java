@@ -8,6 +8,7 @@ import io.aion.log.LogEntry;
 import io.aion.messaging.Progress;
 import io.aion.messaging.message.ManualAction;
 import io.aion.messaging.message.Micros;
+import io.aion.rules.SourceOutage;
 import io.aion.status.board.FinishedKanban;
 import io.aion.status.board.ProgressReport;
 import io.aion.topology.Names;
@@ -53,6 +54,9 @@ final class LogEntryMapper {
             return fromReceipt(entry, service, instanceNumber);
         }
         String connectionKey = outputKey.get().connectionKey();
+        if (connectionKey.equals(SourceOutage.KEY)) {
+            return List.of(); // A connector that can't reach its machine must not look as if it had sent something.
+        }
         return fromOutput(
                 entry,
                 service,

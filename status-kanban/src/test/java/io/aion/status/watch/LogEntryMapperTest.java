@@ -36,6 +36,11 @@ class LogEntryMapperTest {
                 .containsExactly(new FinishedKanban("", "", List.of(), "a", 1, "default", "", false, 0, 0, 0));
     }
 
+    @Test
+    void recordOfAnOutageIsNoOutputOfItsConnector() {
+        assertThat(mapEntry("after.press", "aion-outage.1")).isEmpty();
+    }
+
     private static List<FinishedKanban> mapEntry(String exchange, String key) {
         return LogEntryMapper.toFinishedKanban(
                 new LogEntry(0, 1, new AMQP.BasicProperties(), exchange, key, new byte[0]));

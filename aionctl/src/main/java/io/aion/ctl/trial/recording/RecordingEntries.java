@@ -6,6 +6,7 @@ import io.aion.ctl.trial.engine.OutputKanban;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanId;
 import io.aion.messaging.message.ManualAction;
+import io.aion.rules.SourceOutage;
 import io.aion.topology.Names.Instance;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,10 +23,11 @@ public final class RecordingEntries {
     private RecordingEntries() {}
 
     /**
-     * Returns whether an entry is a regular kanban. Three kinds of entry are not:
+     * Returns whether an entry is a regular kanban. Four kinds of entry are not:
      *
      * <ul>
      *   <li>A receipt, which has no key. It records that an input was handled without an output.
+     *   <li>A connector's record of a {@link SourceOutage}.
      *   <li>An unreadable message, which has an error in {@code bad}.
      *   <li>A note from the sender {@code ManualAction.SERVICE}. AION logs one when a user resends or drops a dead letter, or
      *     replays a kanban.
@@ -34,7 +36,9 @@ public final class RecordingEntries {
     public static boolean isKanban(Json entry) {
         boolean isNote = entry.text("service").equals(ManualAction.SERVICE)
                 && (!entry.items("parents").isEmpty() || entry.text("key").equals(ManualAction.REPLAYED));
-        return !isNote && !entry.text("key").isEmpty() && entry.text("bad").isEmpty();
+        return !isNote
+                && !List.of("", SourceOutage.KEY).contains(entry.text("key"))
+                && entry.text("bad").isEmpty();
     }
 
     /**

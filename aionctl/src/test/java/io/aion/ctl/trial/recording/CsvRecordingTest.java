@@ -77,6 +77,14 @@ class CsvRecordingTest {
     private Path folder;
 
     @Test
+    void recordOfAnOutageIsNotAKanbanToRecordOrPlay() {
+        Json outage = JsonReader.read("{\"service\": \"press\", \"key\": \"aion-outage\"}");
+
+        assertThat(RecordingEntries.isKanban(outage)).isFalse();
+        assertThat(RecordingEntries.isKanban(ENTRY)).isTrue();
+    }
+
+    @Test
     void everyValueSurvivesARoundTrip() {
         Seeds.once(random -> {
             List<Json> entries = Stream.generate(() -> ENTRY.with("metadata", randomObject(random, 2)))
