@@ -14,6 +14,7 @@ import contextlib
 import itertools
 import json
 import logging
+import os
 import threading
 
 import aion
@@ -56,6 +57,8 @@ class EdgeNode(MqttBridge):
         self._senders: dict[str, tuple[str, MachineId | None]] = {}  # the origin of each device's last kanban
         self._last_readings: dict[str, dict[str, dict[str, Metric]]] = {}  # by machine, device and name
         self._absent_since: dict[str, int] = {}  # the start of each machine's outage, in epoch milliseconds
+        self._filtering_senders = os.environ.get("AION_FILTERING_SENDERS", "").split()
+        self._sporadic_metrics: set[str] = set()  # those that such a sender supplies. A machine's next reading may not renew them
         self._state_topic = f"{NAMESPACE}/STATE/{settings['primaryHost']}" if "primaryHost" in settings else ""
         self._host_online_since = 0.0
         # bdSeq numbers the sessions, so that a host can match a death message (the MQTT will) to its birth message. Persist it, because
@@ -114,11 +117,15 @@ class EdgeNode(MqttBridge):
         else:
             for device in self._offline_devices(work):
                 self._senders.pop(device, None)
+                for devices in self._last_readings.values():
+                    devices.pop(device, None)  # only a new kanban may revive it
                 self._publish_death(session, device)
 
     def _publish_reading(self, session: Session, device: str, metrics: list[Metric], work: aion.Work) -> None:
         self._publish(session, device, metrics)
         self._senders[device] = work.sender, (machine := machine_of(work))
+        if work.sender in self._filtering_senders:
+            self._sporadic_metrics.update(metric.name for metric in metrics)
         if machine and (machine.text() in self._last_readings or len(self._last_readings) < MAX_MACHINES):
             self._last_readings.setdefault(machine.text(), {}).setdefault(device, {}).update((metric.name, metric) for metric in metrics)
             # The record of an outage may overtake the last readings, which pass through other microservices.
@@ -130,10 +137,14 @@ class EdgeNode(MqttBridge):
         if entry["open"]:
             self._absent_since[entry["machine"]] = at
             self._withdraw(session, entry["machine"], at)
-        # A machine that has returned with the same values may send no reading. Otherwise its new reading revives the device.
-        elif self._absent_since.pop(entry["machine"], 0) >= entry["lastReading"] > 0:
+        elif since := self._absent_since.pop(entry["machine"], 0):
+            # Restore the values that no new reading will replace. A machine that has returned with the same values may send none.
+            is_unchanged = since >= entry["lastReading"] > 0
             for device, metrics in self._last_readings.get(entry["machine"], {}).items():
-                self._publish(session, device, [metric._replace(timestamp=at) for metric in metrics.values()])
+                withdrawn = (metric for metric in metrics.values() if metric.timestamp <= since)
+                if held := [metric._replace(timestamp=at) for metric in withdrawn if is_unchanged or metric.name in self._sporadic_metrics]:
+                    self._publish(session, device, held)
+                    session.refreshed_at[device] = at
 
     def _withdraw(self, session: Session, machine: str, timestamp: int) -> None:
         """Publishes the death of a machine's devices. Where other machines supply metrics too, only its own become null."""

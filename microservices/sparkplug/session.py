@@ -53,7 +53,7 @@ class Session:
         self._last_birth_or_death = 0
         self._devices_behind: set[str] = set()
         # The timestamp that each device's metrics last got together. A host would ignore a current value with an older one.
-        self._refreshed_at: dict[str, int] = {}
+        self.refreshed_at: dict[str, int] = {}
         self._rebirth_requested = threading.Event()
         self.is_host_online = "primaryHost" not in settings
         # Whether the primary host (the main SCADA system) went offline during this session. The session must then end.
@@ -96,7 +96,7 @@ class Session:
 
     def publish_data(self, device: str, changed: Sequence[Metric], latest: Iterable[Metric], timestamp: int) -> None:
         """Publishes the changes of one kanban, for a device whose birth message has been sent. `latest` has all the device's metrics."""
-        is_behind, earliest = device in self._devices_behind, self._refreshed_at.get(device, 0) + 1
+        is_behind, earliest = device in self._devices_behind, self.refreshed_at.get(device, 0) + 1
         if self.predates_birth(device, timestamp) or (is_behind and now_ms() - timestamp > CURRENT_MS):
             metrics = [metric._replace(is_historical=True) for metric in changed]
             if metrics and not is_behind:
@@ -117,7 +117,7 @@ class Session:
         """Publishes a device's death message, if its birth message was sent."""
         if device in self._online_devices:
             del self._online_devices[device]
-            self._refreshed_at.pop(device, None)
+            self.refreshed_at.pop(device, None)
             self._devices_behind.discard(device)
             self._publish("DEATH", device, [])
             self._last_birth_or_death = now_ms()
@@ -154,7 +154,7 @@ class Session:
     def _refresh(self, device: str, latest: Iterable[Metric], timestamp: int) -> list[Metric]:
         """Returns a device's metrics as the current ones at this time."""
         self._devices_behind.discard(device)
-        self._refreshed_at[device] = timestamp
+        self.refreshed_at[device] = timestamp
         return [metric._replace(timestamp=timestamp) for metric in latest]
 
     def _publish_birth(self, device: str, metrics: Sequence[Metric]) -> None:

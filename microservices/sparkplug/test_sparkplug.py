@@ -248,6 +248,32 @@ def test_a_machine_that_returns_unchanged_is_born_again_although_its_last_readin
     assert_current(host.expect("DBIRTH", {"n": 1}, "press"), back_at)
 
 
+def test_a_value_from_an_alarm_or_filter_returns_with_its_machine(device, host, start, monkeypatch):
+    monkeypatch.setenv("AION_FILTERING_SENDERS", "sensor")
+    start(device="press")
+    host.expect("NBIRTH")
+    put_at(device, raised_at := now_ms(), {"n": 1, "machine": {"name": "a"}})
+    host.expect("DBIRTH", {"n": 1}, "press")
+    put_outage(device, raised_at + 1, "a", True)
+    host.expect("DDEATH", device="press")
+    # The machine sends readings again, but none passes the filter.
+    put_outage(device, back_at := now_ms() + 5, "a", False, last_reading=back_at)
+    assert_current(host.expect("DBIRTH", {"n": 1}, "press"), back_at)
+
+
+def test_a_returning_machine_does_not_revive_a_device_that_was_reported_offline(device, host, start):
+    start(device="{cell}")
+    host.expect("NBIRTH")
+    put_at(device, read_at := now_ms(), {"n": 1, "cell": "x", "machine": {"name": "a"}})
+    host.expect("DBIRTH", {"n": 1}, "x")
+    device.put({"cell": "x"}, connectionKey="offline")
+    host.expect("DDEATH", device="x")
+    put_outage(device, read_at + 1, "a", True)
+    put_outage(device, now_ms() + 5, "a", False, last_reading=read_at)
+    device.put({"n": 2, "cell": "y"})
+    host.expect("DBIRTH", {"n": 2}, "y")
+
+
 @pytest.mark.parametrize("name", ["", "line"])
 def test_an_outage_clears_only_the_metrics_of_its_machine_where_several_share_them(device, host, start, name):
     start({"name": "n"}, {"name": "m"}, **({"device": name} if name else {}))

@@ -151,6 +151,15 @@ public record SourceGraph(ServicesFile file, Map<String, List<Microservice>> sen
                 .toList();
     }
 
+    /** Returns the senders of a {@code sparkplug} connector that may send nothing for a reading, as an alarm does. */
+    public List<String> filteringSenders(Microservice service) {
+        return senders(service).stream()
+                .map(Microservice::name)
+                .filter(name -> isKind(service, "sparkplug")
+                        && pathTo(name).stream().anyMatch(node -> !isOrigin(node) && !sendsEachChange(node)))
+                .toList();
+    }
+
     /** Returns whether a microservice is a connector that sends only changes, or a rule that passes on every kanban. */
     public boolean sendsEachChange(Microservice node) {
         return isOrigin(node) ? node.setting("onlyChanges").equals("true") : maxIntervalMillis(node) == 0;

@@ -15,7 +15,10 @@ class OutageRecordTest {
                     microservices:
                       press:
                         readyMade: {modbus: {host: h, read: {celsius: 40003 REAL}}}
-                        nextService: {default: [{name: convert}, {name: means}]}
+                        nextService: {default: [{name: convert}, {name: means}, {name: hot}]}
+                      hot:
+                        readyMade: {alarm: {when: celsius > 90}}
+                        nextService: {default: [{name: scada}]}
                       convert:
                         readyMade: {compute: {set: {heat: celsius * 1.8 + 32}}}
                         nextService: {default: [{name: scada}]}
@@ -41,5 +44,12 @@ class OutageRecordTest {
 
         assertThat(graph.outageReaders(file.microservice("press").orElseThrow()))
                 .containsExactly("scada");
+    }
+
+    @Test
+    void anAlarmMaySendNothingWhenTheMachineReturnsButAPlainComputeSends() {
+        assertThat(new SourceGraph(file)
+                        .filteringSenders(file.microservice("scada").orElseThrow()))
+                .containsExactly("hot");
     }
 }

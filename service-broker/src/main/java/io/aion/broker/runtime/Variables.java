@@ -160,12 +160,15 @@ public record Variables(Map<String, String> values, Set<String> confidentialName
         if (isConnectorWithRoute(service, "offline")) {
             env.put("AION_SEND_OFFLINE", "true");
         }
-        List<String> outageReaders = new SourceGraph(file).outageReaders(service);
-        if (!outageReaders.isEmpty()) {
-            env.put("AION_OUTAGE_READERS", String.join(" ", outageReaders));
+        SourceGraph graph = new SourceGraph(file);
+        if (!graph.outageReaders(service).isEmpty()) {
+            env.put("AION_OUTAGE_READERS", String.join(" ", graph.outageReaders(service)));
+        }
+        if (!graph.filteringSenders(service).isEmpty()) {
+            env.put("AION_FILTERING_SENDERS", String.join(" ", graph.filteringSenders(service)));
         }
         // A deadband makes a connector suppress small changes of a value. An alarm downstream needs those changes too.
-        if (!service.setting("deadband").isEmpty() && new SourceGraph(file).feedsAlarm(service)) {
+        if (!service.setting("deadband").isEmpty() && graph.feedsAlarm(service)) {
             env.put("AION_SEND_MINOR", "true");
         }
         if (service.readyMade().map(ReadyMade::name).orElse("").equals("opcua-server")) {
