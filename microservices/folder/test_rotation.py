@@ -158,6 +158,43 @@ def test_files_with_equal_content_stay_different_files(device):
     save(left=[8], right=[7])
 
 
+def test_history_outside_the_pattern_is_no_rotation_of_a_file_with_the_latest_row(device):
+    log = Log(device, "app.log", "csv")
+    log.start()
+    for _ in range(3):
+        log.append(1, history := log.file.with_name("app-history.log"))
+        log.file.write_bytes(b"n,rpm\n" + history.read_bytes().splitlines(keepends=True)[-1])
+        until(lambda: log.written in log.numbers())
+    log.await_each_row_once()
+
+
+def test_export_that_is_set_aside_and_written_again_gives_only_its_new_rows(device):
+    log = Log(device, "*.log", "csv")
+    log.append(2)
+    log.start()
+    for is_restarted in (False, True, False):
+        log.await_each_row_once()
+        backup = log.file.replace(log.file.with_suffix(".bak"))
+        log.append(1, log.file.with_name("other.log"))
+        until(lambda: log.written in log.numbers())  # so the connector has seen the rename
+        if is_restarted:
+            device.stop()
+            log.start()
+        log.file.write_bytes(backup.read_bytes() + log.row())
+    log.await_each_row_once()
+
+
+def test_log_that_grows_under_another_name_continues_when_it_is_renamed_back(device):
+    log = Log(device, "*.log")
+    log.append(2)
+    log.start()
+    log.await_each_row_once()
+    log.append(1, locked := log.file.rename(log.file.with_suffix(".lock")))
+    until(lambda: log.written in log.numbers())
+    locked.rename(log.file)
+    log.await_each_row_once()
+
+
 def test_position_of_release_0_2_0_continues_after_a_rotation_during_the_upgrade(device):
     log = Log(device)
     log.append(2)
