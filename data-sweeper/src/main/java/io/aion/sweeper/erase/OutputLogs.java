@@ -11,6 +11,7 @@ import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.Scanner;
 import java.util.function.Consumer;
@@ -50,14 +51,25 @@ record OutputLogs(Path dataFolder) {
                         && selectsFile.test(attributes.lastModifiedTime().toInstant()))) {
             // A rotation moves lines only to names that sort later.
             for (Path file : logs.sorted().toList()) {
-                eraseLines(file, isFound);
+                if (criteria.span() == null
+                        || !startsAfter(file, criteria.span().to())) {
+                    eraseLines(file, isFound);
+                }
             }
         } catch (IOException | UncheckedIOException e) {
             onUnerasable.accept("could not erase personal data from the files run/*/output.log*: " + e);
         }
     }
 
+    /** A file has only lines that were printed after the next older copy was made. */
+    private static boolean startsAfter(Path file, Instant time) {
+        String number = file.getFileName().toString().replaceAll("^output\\.log\\.(\\d{1,9})$|.+", "$1");
+        Path older = file.resolveSibling("output.log." + (Integer.parseInt("0" + number) + 1));
+        return older.toFile().lastModified() > time.toEpochMilli();
+    }
+
     private static void eraseLines(Path path, Predicate<String> isFound) throws IOException {
+        FileTime lastPrinted = Files.getLastModifiedTime(path);
         // ISO 8859-1 has one character for each byte, so lengths are offsets even if the output is not valid UTF-8.
         try (Scanner lines = new Scanner(path, ISO_8859_1).useDelimiter("(?<=\n)");
                 RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
@@ -71,6 +83,10 @@ record OutputLogs(Path dataFolder) {
                 }
                 offset += line.length();
             }
+        }
+        // Later erasures select a copy by this time. The current file may have got new lines meanwhile.
+        if (!path.endsWith("output.log")) {
+            Files.setLastModifiedTime(path, lastPrinted);
         }
     }
 }

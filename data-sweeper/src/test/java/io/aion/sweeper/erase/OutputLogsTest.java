@@ -67,6 +67,27 @@ class OutputLogsTest {
         assertThat(recent).hasContent("new");
     }
 
+    @Test
+    void filesThatStartAfterTheRangeStayEvenIfAnotherErasureCameFirst() throws IOException {
+        List<Path> files = List.of(
+                write("gate-001/output.log", "today\n"),
+                write("gate-001/output.log.1", "after\n"),
+                write("gate-001/output.log.2", "within\n"),
+                write("gate-001/output.log.3", "4711\nbefore\n"));
+        for (int days = 0; days < files.size(); days++) {
+            Files.setLastModifiedTime(files.get(days), FileTime.from(NOW.minusSeconds(days * 86_400L)));
+        }
+        ServiceTimeRange range = new ServiceTimeRange("gate", NOW.minusSeconds(220_000), NOW.minusSeconds(200_000));
+        ErasureCriteria person = new ErasureCriteria(Person.of("key", "4711", List.of()), null, NOW, List.of(), false);
+
+        logs().erase(person, _ -> true, Assertions::fail);
+        logs().erase(new ErasureCriteria(null, range, NOW, List.of(), false), range.from()::isBefore, Assertions::fail);
+
+        assertThat(files)
+                .extracting(file -> Files.readString(file).strip())
+                .containsExactly("today", "after", "", "before");
+    }
+
     private OutputLogs logs() {
         return new OutputLogs(home.resolve("Data"));
     }
