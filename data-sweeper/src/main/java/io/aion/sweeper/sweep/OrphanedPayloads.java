@@ -4,6 +4,7 @@ import io.aion.cache.CacheSettings;
 import io.aion.cache.PayloadPolicy;
 import io.aion.kanban.KanbanId;
 import io.aion.spring.AionHome;
+import io.aion.spring.ServiceClient;
 import io.aion.spring.SpillFile;
 import io.aion.sweeper.rules.RuleScope;
 import io.aion.sweeper.rules.RuleSet;
@@ -13,9 +14,7 @@ import io.aion.sweeper.waiting.PathHash;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.Proxy;
 import java.net.URI;
-import java.net.URLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,7 +32,6 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import redis.clients.jedis.RedisClient;
 import redis.clients.jedis.exceptions.JedisException;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Deletes orphans: payloads in files and in the cache that no kanban waits for, and that no receiver has deleted.
@@ -53,7 +51,7 @@ final class OrphanedPayloads {
     /** The size of an instance's released orphans that may stay: a quarter of the payloads' share of the cache. */
     private static final long MAX_RELEASED_BYTES = 16 << 20;
 
-    private static final int TIMEOUT_MILLIS = 10_000;
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     /** Matches a payload's file, its temporary file, and the markers of its readers. */
     private static final Pattern FILE_NAME = Pattern.compile("\\.?([0-9a-f-]{36})(\\..+)?");
@@ -120,12 +118,8 @@ final class OrphanedPayloads {
 
     /** Asks status-kanban for the payloads of static kanban, and of the outputs that rules have not sent yet. */
     private Predicate<String> askForHeld() {
-        try {
-            URLConnection call =
-                    statusKanban.get().resolve("/api/board/payloads").toURL().openConnection(Proxy.NO_PROXY);
-            call.setConnectTimeout(TIMEOUT_MILLIS);
-            call.setReadTimeout(TIMEOUT_MILLIS);
-            return JsonMapper.shared().readValue(call.getInputStream(), Set.class)::contains;
+        try (var response = new ServiceClient(TIMEOUT).get(statusKanban.get() + "/api/board/payloads")) {
+            return response.orThrow().readJson(Set.class)::contains;
         } catch (IOException | RuntimeException e) {
             return _ -> true; // The device's health reports a status-kanban that does not answer.
         }
