@@ -125,7 +125,10 @@ final class PageUpdates implements AutoCloseable {
         sendTopics(stringSet(request, "topics"), out);
         boolean hasSentKanban = isFeedUpToDate && sendKanban(request, out);
         if (request.path("show").asBoolean(false)) {
-            sendShow(show.currentJson(request.path("allAlarms").asBoolean(false)), role, isHeartbeat, out);
+            // A user's own page may bundle the client of release 0.2.0, which sends no such field.
+            boolean hasAllAlarms =
+                    request.path("allAlarms").asBoolean(!page.folder().isEmpty());
+            sendShow(show.currentJson(hasAllAlarms), role, isHeartbeat, out);
         }
         String newState = JsonMapper.shared()
                 .createObjectNode()
