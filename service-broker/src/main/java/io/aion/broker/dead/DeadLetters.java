@@ -82,7 +82,8 @@ public final class DeadLetters implements AutoCloseable {
         this.otherVirtualHosts = otherVirtualHosts;
         this.reader = new ParkedReader(masker, services, clock);
         this.resender = new ParkedResender(connections, settings.confirmTimeout(), ownVirtualHost);
-        this.actionLog = new ManualActionLog(connections, ownVirtualHost, clock);
+        this.actionLog =
+                new ManualActionLog(new ParkedConnections(address, settings.confirmTimeout()), ownVirtualHost, clock);
     }
 
     /** Returns the oldest kanban of the named queues; see {@link #list(Selection)}. */
@@ -217,7 +218,8 @@ public final class DeadLetters implements AutoCloseable {
 
     /**
      * Deletes the matching kanban of all queues without recording that in the kanban log, and returns their number.
-     * This serves an erasure request, which deletes their flows from that log too. A dry run only counts them.
+     * This serves an erasure request, which deletes their flows from that log too. It also overwrites the copies
+     * of all removed kanban. A dry run only counts.
      */
     public synchronized long erase(Predicate<ParkedKanban> filter, boolean isDryRun) throws IOException {
         long count = 0;
@@ -229,6 +231,9 @@ public final class DeadLetters implements AutoCloseable {
                         queue.remove(letter);
                     }
                 }
+            }
+            if (!isDryRun) {
+                queue.copies.wipeRemoved();
             }
         }
         return count;
@@ -249,6 +254,7 @@ public final class DeadLetters implements AutoCloseable {
     public void close() {
         release();
         connections.retain(List.of());
+        actionLog.close();
     }
 
     /** Returns at most {@code limit} of a queue's selected letters, starting with the oldest or the newest. */

@@ -70,7 +70,8 @@ final class HeldQueue extends DefaultConsumer {
     /** The number of messages that wait behind the held ones, because a limit is reached. */
     int unreadCount;
 
-    private final ParkedCopies copies;
+    final ParkedCopies copies;
+
     private final Queue<Arrival> arrivals = new ConcurrentLinkedQueue<>();
     private final DeadLetterSettings settings;
     private final AtomicLong heldBytes = new AtomicLong();
@@ -114,6 +115,8 @@ final class HeldQueue extends DefaultConsumer {
         // The deliveries that were under way arrive before this reply.
         countReady();
         if (writeFailure instanceof IOException e) {
+            // The copies may have filled the disk, and are of no use now.
+            copies.close();
             throw new IOException("could not copy its messages to " + settings.folder() + ": " + e.getMessage(), e);
         }
         Map<String, Integer> suffixes = new HashMap<>();
@@ -147,8 +150,10 @@ final class HeldQueue extends DefaultConsumer {
                     id.isEmpty() ? "unnamed~" + number : id,
                     unique -> new Letter(this, number, unique, service, flowHash, offset, length, bytes)));
         } catch (IOException e) {
-            writeFailedAtNanos = System.nanoTime();
-            writeFailure = e;
+            if (writeFailure == null) {
+                writeFailedAtNanos = System.nanoTime();
+                writeFailure = e;
+            }
         }
         receivedCount = number;
         // RabbitMQ's limit on the queue's size ignores unacknowledged messages, so it applies only once this stops.
@@ -171,6 +176,7 @@ final class HeldQueue extends DefaultConsumer {
         }
         getChannel().basicAck(letter.tag(), false);
         heldBytes.addAndGet(-letter.bytes());
+        copies.markRemoved(letter.offset(), letter.length());
         removedLength += letter.length();
         removedCount++;
         Objects.requireNonNull(byService.get(letter.service())).remove(letter.id());
@@ -213,7 +219,7 @@ final class HeldQueue extends DefaultConsumer {
     }
 
     private boolean hasRoom() {
-        return room() > 0 && heldBytes.get() < settings.maxHeldBytes();
+        return writeFailure == null && room() > 0 && heldBytes.get() < settings.maxHeldBytes();
     }
 
     private int countReady() throws IOException {

@@ -33,7 +33,9 @@ final class ManualActionLog {
     private final String virtualHost;
     private final Clock clock;
     private @Nullable Channel channel;
+    private volatile boolean isBlocked;
 
+    /** The connections must be its own, because RabbitMQ in an alarm blocks each connection that publishes. */
     ManualActionLog(ParkedConnections connections, String virtualHost, Clock clock) {
         this.connections = connections;
         this.virtualHost = virtualHost;
@@ -42,6 +44,7 @@ final class ManualActionLog {
 
     /**
      * Records an action on a best-effort basis, without waiting for a confirm, because the action has already happened.
+     * Records nothing while RabbitMQ blocks senders, because dropping dead letters may be what ends that state.
      *
      * @param properties the properties of the kanban; nothing is recorded if it has no ID
      * @param time the time of the action. Take it before resending, so that the history shows the action before the
@@ -49,9 +52,14 @@ final class ManualActionLog {
      */
     void write(String action, AMQP.BasicProperties properties, Instant time) {
         try {
-            Channel openChannel = channel != null && channel.isOpen() ? channel : connections.openChannel(virtualHost);
-            channel = openChannel;
-            publish(openChannel, action, properties, time, clock);
+            if (channel == null || !channel.isOpen()) {
+                isBlocked = false;
+                channel = connections.openChannel(virtualHost);
+                channel.getConnection().addBlockedListener(_ -> isBlocked = true, () -> isBlocked = false);
+            }
+            if (!isBlocked) {
+                publish(channel, action, properties, time, clock);
+            }
         } catch (IOException | ShutdownSignalException e) {
             KanbanLogLine.withIds(log.atWarn(), properties)
                     .log(
@@ -60,6 +68,10 @@ final class ManualActionLog {
                             action,
                             e.toString());
         }
+    }
+
+    void close() {
+        connections.retain(List.of());
     }
 
     /** Records an action using the given channel. */

@@ -11,6 +11,8 @@ import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Copies of dead letters in a temporary file, because AMQP can't read a message in the middle of a queue. The file has
@@ -20,6 +22,9 @@ final class ParkedCopies {
 
     /** Unlike a {@code FileChannel}, this stays open when a reader's thread is interrupted. */
     private final RandomAccessFile file;
+
+    /** The offset and length of each removed copy that is still readable. */
+    private final List<long[]> removed = new ArrayList<>();
 
     private volatile long size;
 
@@ -62,6 +67,20 @@ final class ParkedCopies {
         } catch (IOException e) {
             throw new UncheckedIOException("could not read the copy of a dead letter; try again", e);
         }
+    }
+
+    /** Leaves the copy readable, because a list that is being sent may still include it. */
+    synchronized void markRemoved(long offset, int length) {
+        removed.add(new long[] {offset, length});
+    }
+
+    /** Overwrites the removed copies with zeros. */
+    synchronized void wipeRemoved() throws IOException {
+        for (long[] copy : removed) {
+            file.seek(copy[0]);
+            file.write(new byte[(int) copy[1]]);
+        }
+        removed.clear();
     }
 
     synchronized void close() throws IOException {

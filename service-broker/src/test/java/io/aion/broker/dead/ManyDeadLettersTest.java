@@ -3,6 +3,7 @@ package io.aion.broker.dead;
 import static io.aion.testing.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Channel;
@@ -19,12 +20,16 @@ import io.aion.testing.TestBroker;
 import io.aion.testing.TestVirtualHost;
 import io.aion.topology.Names;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,7 +43,8 @@ class ManyDeadLettersTest {
     private static final int MANY = Integer.getInteger("aion.dead", 5_000);
     private static final List<String> DEAD = List.of(Names.DEAD);
 
-    private final TestVirtualHost host = TestBroker.get().newVirtualHost();
+    private final TestBroker broker = TestBroker.own();
+    private final TestVirtualHost host = broker.newVirtualHost();
     private Connection connection;
     private Channel channel;
 
@@ -60,6 +66,7 @@ class ManyDeadLettersTest {
     void close() {
         connection.abort();
         host.close();
+        broker.close();
     }
 
     @Test
@@ -154,6 +161,63 @@ class ManyDeadLettersTest {
                     .hasMessageContaining("missing");
             assertThat(host.countMessages(Names.DEAD)).isEqualTo(1);
         }
+    }
+
+    /** Dropping is how an operator frees RabbitMQ's memory or disk. */
+    @Test
+    void droppingWorksWhileRabbitMqBlocksSenders() throws Exception {
+        park("a", 0, MANY, 10);
+        String setLimit = "ok = vm_memory_monitor:set_vm_memory_high_watermark(%s)";
+        try (DeadLetters letters = letters(folder, 80 << 20);
+                var _ = broker.changed(setLimit.formatted("0.000001"), setLimit.formatted("0.4"))) {
+            CountDownLatch blocked = new CountDownLatch(1);
+            connection.addBlockedListener(_ -> blocked.countDown(), () -> {});
+            await().until(() -> {
+                channel.basicPublish("", "nowhere", null, new byte[1]);
+                return blocked.getCount() == 0;
+            });
+            assertTimeoutPreemptively(Duration.ofSeconds(40), () -> {
+                assertThat(letters.dropAll(Names.DEAD, "a", MANY - 1)).isEqualTo(MANY - 1);
+                assertThat(letters.list(Names.DEAD)).hasSize(1);
+            });
+        }
+    }
+
+    @Test
+    void anErasureLeavesNoCopyOfErasedOrDroppedKanban() throws Exception {
+        park("stays", 0, 2, 10);
+        park("erased", 0, 2, 20_000);
+        park("stays", 2, 3, 10);
+        park("dropped", 0, 2, 10);
+        try (DeadLetters letters = letters(folder, 80 << 20)) {
+            letters.dropAll(Names.DEAD, "dropped", 2);
+            assertThat(List.of("erased-1")).allMatch(copies()::contains);
+
+            assertThat(letters.erase(parked -> parked.service().equals("erased"), false))
+                    .isEqualTo(2);
+
+            assertThat(List.of("erased", "dropped", "x".repeat(11))).noneMatch(copies()::contains);
+            assertThat(letters.list(Names.DEAD))
+                    .extracting(parked -> parked.trail().id())
+                    .isEqualTo(ids("stays", 0, 3));
+        }
+    }
+
+    /** Reads the files without a name that this process has open in the folder. */
+    private String copies() throws IOException {
+        StringBuilder text = new StringBuilder();
+        try (var descriptors = Files.newDirectoryStream(Path.of("/proc/self/fd"))) {
+            for (Path descriptor : descriptors) {
+                try {
+                    if (Files.readSymbolicLink(descriptor).startsWith(folder.toRealPath())) {
+                        text.append(Files.readString(descriptor, StandardCharsets.ISO_8859_1));
+                    }
+                } catch (NoSuchFileException _) {
+                    // Another thread has closed it.
+                }
+            }
+        }
+        return text.toString();
     }
 
     private DeadLetters letters(Path copies, long maxHeldBytes) {
