@@ -130,6 +130,43 @@ class TrackRuleTest {
     }
 
     @Test
+    void coatIsRememberedAcrossAGapInTheFrames() {
+        repeat(10, weakPerson(0.8, 0.7));
+        repeat(10, person(0.81, 0.72));
+        time += 5_000;
+        repeat(10, person(0.81, 0.72));
+        repeat(13, weakPerson(0.8, 0.7));
+
+        assertThat(last("press.count")).isEqualTo(0L);
+    }
+
+    /** A traffic cone may reach a strong score for a moment. A person does so for longer. */
+    @ParameterizedTest
+    @CsvSource({"3, 0", "15, 1"})
+    void barelyStrongBoxesMustLastBeforeWeakOnesKeepTheStay(int strongFrames, long count) {
+        repeat(strongFrames, box("person", 0.45, 0.8, 0.7, 0.06, 0.3));
+        repeat(50, weakPerson(0.8, 0.7));
+
+        assertThat(last("press.count")).isEqualTo(count);
+    }
+
+    /** The picture's edge or a lintel hides the head, so the box only loses height. */
+    @ParameterizedTest
+    @CsvSource({"0, 0", "0.1, 11"})
+    void personWhoLeavesAtTheTopIsCounted(double edge, int laterFrames) {
+        bench = new RuleBench(
+                "track: {label: person, byLabel: yes, lines: {door: '0,%s 1,%<s'}}".formatted(edge + 0.2));
+        for (double foot = 0.6; foot > 0.07; foot -= 0.04) {
+            frame(box("person", 0.9, 0.5, edge + foot, 0.1, Math.min(foot, 0.35)));
+        }
+        emptyFrames(laterFrames);
+        assertThat(last("door.out")).isEqualTo(1L);
+
+        emptyFrames(11);
+        assertThat(last("door")).isEqualTo(json("{in: 0, out: 1, labels: {person: {in: 0, out: 1}}}"));
+    }
+
+    @Test
     void weakPersonBesideACoatKeepsTheStay() {
         String coat = weakPerson(0.8, 0.7);
         repeat(10, coat);

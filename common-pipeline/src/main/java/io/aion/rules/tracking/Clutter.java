@@ -15,7 +15,7 @@ final class Clutter {
 
     final List<Spot> spots = new ArrayList<>();
 
-    /** Returns the weak box that is nearest to each lasting spot. */
+    /** Returns the weak box that is nearest to each lasting spot, and the weak copies of strong boxes. */
     Set<Box> find(List<Box> boxes) {
         Set<Box> found = new HashSet<>();
         spots.stream()
@@ -24,6 +24,10 @@ final class Clutter {
                         .filter(box -> Tracker.isWeak(box) && isAt(spot, box))
                         .min(Comparator.comparingDouble(box -> spot.distanceTo(box.center())))
                         .ifPresent(found::add));
+        boxes.stream()
+                .filter(box -> Tracker.isWeak(box)
+                        && boxes.stream().filter(Tracker::isStrong).anyMatch(box::duplicates))
+                .forEach(found::add);
         return found;
     }
 
@@ -32,12 +36,12 @@ final class Clutter {
         List<Box> loose = boxes.stream()
                 .filter(box -> Tracker.isWeak(box) && tracked.stream().noneMatch(box::duplicates))
                 .toList();
-        spots.removeIf(spot -> Math.abs(time - spot.until()) > Scene.MAX_GAP_MILLIS);
-        // A person may hide the coat for any length of time.
+        // A person may hide the coat for any length of time, and it is still there after a gap in the frames.
         spots.replaceAll(spot -> (isLasting(spot) ? boxes : loose)
                         .stream().anyMatch(box -> isAt(spot, box) || (isLasting(spot) && box.contains(spot.center())))
                 ? new Spot(spot.center(), spot.size(), spot.since(), time)
                 : spot);
+        spots.removeIf(spot -> Math.abs(time - spot.until()) > Scene.MAX_GAP_MILLIS);
         for (Box box : loose) {
             if (spots.size() < Scene.MAX_BOXES && spots.stream().noneMatch(spot -> isAt(spot, box))) {
                 spots.add(new Spot(box, time));
@@ -47,7 +51,7 @@ final class Clutter {
 
     /** An object that only passes a place, or soon gets a strong box there, is no clutter. */
     private static boolean isLasting(Spot spot) {
-        return spot.until() - spot.since() > Tracker.DOUBT_MILLIS;
+        return Math.abs(spot.until() - spot.since()) > Tracker.DOUBT_MILLIS;
     }
 
     private static boolean isAt(Spot spot, Box box) {

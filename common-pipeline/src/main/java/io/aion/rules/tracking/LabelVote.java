@@ -38,13 +38,18 @@ final class LabelVote {
                 isDecided);
     }
 
-    /** Adds a box's vote, and the crossings of its frame. */
-    void add(String label, double score, Map<String, Scene.Totals> crossingsByLine, long time) {
+    void vote(String label, double score) {
         if (!isDecided) {
             scoreByLabel.merge(label, score, Double::sum);
         }
-        waitingSince = waitingByLine.isEmpty() ? time : waitingSince;
-        crossingsByLine.forEach((line, crossing) -> waitingByLine.merge(line, crossing, Scene.Totals::plus));
+    }
+
+    /** Holds a crossing, unless no label has a vote. */
+    void hold(String line, Scene.Totals crossing, long time) {
+        if (!scoreByLabel.isEmpty()) {
+            waitingSince = waitingByLine.isEmpty() ? time : waitingSince;
+            waitingByLine.merge(line, crossing, Scene.Totals::plus);
+        }
     }
 
     /** Passes the crossings that are due to {@code counter}, each with the name {@code line.label}. */

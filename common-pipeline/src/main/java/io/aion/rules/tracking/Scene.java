@@ -115,13 +115,20 @@ public final class Scene {
         List<Box> starts = new ArrayList<>();
         tracker.assign(boxes, time).forEach((index, track) -> {
             idByBox.put(index, track.id);
-            countCrossings(track, boxes.get(index));
+            Box box = boxes.get(index);
+            countedLabels.stream()
+                    .filter(box.label()::equalsIgnoreCase)
+                    .findFirst()
+                    .ifPresent(label -> track.label.vote(label, box.score()));
+            countCrossings(track, false);
             zones.forEach((name, zone) -> track.visit(name, zone));
             if (!track.isConfirmed()) {
-                starts.add(boxes.get(index));
+                starts.add(box);
             }
         });
-        earlierTracks.forEach(track -> track.label.release(time, !tracker.tracks.contains(track), this::count));
+        earlierTracks.stream()
+                .filter(track -> !tracker.tracks.contains(track))
+                .forEach(track -> countCrossings(track, true));
         hasTooFastObject = speedWatch.advance(starts, time);
         tracker.tracks.forEach(track -> track.stayByZone.values().removeIf(s -> time - s.until() > MAX_MISS_MILLIS));
         interruptionByZone.entrySet().removeIf(entry -> isResolved(entry.getValue(), staysIn(entry.getKey())));
@@ -149,19 +156,16 @@ public final class Scene {
         tracker.tracks.forEach(track -> track.sideByLine.remove(line));
     }
 
-    private void countCrossings(Track track, Box box) {
-        Map<String, Totals> crossings = new HashMap<>();
+    private void countCrossings(Track track, boolean hasEnded) {
         lines.forEach((name, line) -> {
-            int direction = track.cross(name, line);
+            int direction = track.cross(name, line, hasEnded);
             if (direction != 0) {
-                crossings.put(name, direction > 0 ? new Totals(1, 0) : new Totals(0, 1));
+                Totals crossing = direction > 0 ? new Totals(1, 0) : new Totals(0, 1);
+                count(name, crossing);
+                track.label.hold(name, crossing, time);
             }
         });
-        crossings.forEach(this::count);
-        countedLabels.stream()
-                .filter(box.label()::equalsIgnoreCase)
-                .findFirst()
-                .ifPresent(label -> track.label.add(label, box.score(), crossings, time));
+        track.label.release(time, hasEnded, this::count);
     }
 
     private void count(String line, Totals crossings) {

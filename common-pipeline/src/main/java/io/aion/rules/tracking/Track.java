@@ -11,6 +11,8 @@ final class Track {
     private static final double SMOOTHING_SECONDS = 0.5;
     /** Half the width of a line's dead band, in heights of the box. */
     private static final double DEAD_BAND = 0.1;
+    /** A box whose top is above this touches the picture's upper edge. */
+    private static final double TOP_EDGE = 0.01;
 
     /**
      * The track's position relative to a line.
@@ -32,6 +34,8 @@ final class Track {
     long seenAt;
     /** When the track last had a strong box. */
     long strongAt;
+    /** The sum by which its scores have exceeded a strong one. It shows whether the track is an object or clutter. */
+    double evidence;
 
     double height;
     private Point center;
@@ -64,8 +68,9 @@ final class Track {
         speedY = Scene.number(state, 10).doubleValue();
         Scene.readPairs(state.get(11), sideByLine, (sign, through) -> new Side(sign.intValue(), through == 1));
         Scene.readPairs(state.get(12), stayByZone, Stay::new);
-        if (state.size() > 13) { // 0.2.0 stored no label
+        if (state.size() > 13) { // 0.2.0 stored neither
             label.restore((List<?>) state.get(13));
+            evidence = Scene.number(state, 14).doubleValue();
         }
     }
 
@@ -85,7 +90,8 @@ final class Track {
                 speedY,
                 Scene.writePairs(sideByLine, side -> List.of((long) side.sign, side.wentThrough ? 1L : 0L)),
                 Scene.writePairs(stayByZone, stay -> List.of(stay.since, stay.until)),
-                label.toState());
+                label.toState(),
+                evidence);
     }
 
     /** Returns whether the track has been seen twice, so that its speed is known. */
@@ -105,7 +111,9 @@ final class Track {
         double weight = Math.max(1 - StrictMath.exp(-seconds / SMOOTHING_SECONDS), 1.0 / sightings);
         speedX += weight * ((box.center().x() - center.x()) / seconds - speedX);
         speedY += weight * ((box.center().y() - center.y()) / seconds - speedY);
-        boolean hasSameTop = Math.abs(box.top() - (2 * center.y() - foot.y())) < DEAD_BAND * height;
+        // A box at the picture's upper edge keeps its top while the object walks out.
+        boolean hasSameTop =
+                box.top() > TOP_EDGE && Math.abs(box.top() - (2 * center.y() - foot.y())) < DEAD_BAND * height;
         cutOffHeight = hasSameTop && height - box.height() > DEAD_BAND * height ? height - box.height() : 0;
         height += weight * (box.height() - height);
         center = box.center();
@@ -115,15 +123,20 @@ final class Track {
         sightings++;
     }
 
-    /** Records the latest move, and returns 1 if it completes a crossing to the right, -1 to the left, and else 0. */
-    int cross(String name, Line line) {
+    /**
+     * Records the latest move, and returns 1 if it completes a crossing to the right, -1 to the left, and else 0.
+     *
+     * @param hasEnded whether the object is gone. Its last box then counts as it is: one that walks under a lintel
+     *     shrinks just as one that loses its legs
+     */
+    int cross(String name, Line line, boolean hasEnded) {
         double offset = line.offsetOf(foot);
         Side before = sideByLine.getOrDefault(name, new Side(0, false));
         boolean hasPassed = (offset > 0) != (line.offsetOf(previousFoot) > 0);
         boolean wentThrough = hasPassed ? new Line(previousFoot, foot).pointsAt(line) : before.wentThrough;
         // A box that misses the legs proves no side on which the whole object would not be.
         boolean isCertain = Math.abs(offset) > DEAD_BAND * height
-                && offset * line.offsetOf(new Point(foot.x(), foot.y() + cutOffHeight)) > 0;
+                && (hasEnded || offset * line.offsetOf(new Point(foot.x(), foot.y() + cutOffHeight)) > 0);
         int sign = isCertain ? (int) Math.signum(offset) : before.sign;
         sideByLine.put(name, new Side(sign, wentThrough));
         return wentThrough && sign == -before.sign ? sign : 0;

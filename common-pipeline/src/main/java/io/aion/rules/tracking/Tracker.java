@@ -19,6 +19,9 @@ final class Tracker {
     /** The score that a box needs to continue a track. */
     private static final double WEAK_SCORE = 0.2;
 
+    /** The {@link Track#evidence} from which weak boxes continue a track for any length of time. */
+    private static final double PROOF = 0.5;
+
     private static final int MAX_TRACKS = 2 * Scene.MAX_BOXES;
     /** How long a track survives on clutter, or after a single sighting. It allows for jitter at 1 frame a second. */
     static final long DOUBT_MILLIS = 1_100;
@@ -40,6 +43,10 @@ final class Tracker {
     final Clutter clutter = new Clutter();
     long lastId;
 
+    static boolean isStrong(Box box) {
+        return box.score() >= STRONG_SCORE;
+    }
+
     /** Returns whether the box can continue a track, but not begin one. */
     static boolean isWeak(Box box) {
         return box.score() >= WEAK_SCORE && box.score() < STRONG_SCORE;
@@ -57,13 +64,18 @@ final class Tracker {
         }
         for (int i = 0; i < boxes.size(); i++) {
             Box box = boxes.get(i);
-            if (box.score() >= STRONG_SCORE
+            if (isStrong(box)
                     && !trackByBox.containsKey(i)
                     && trackByBox.keySet().stream().map(boxes::get).noneMatch(box::duplicates)) {
                 tracks.add(new Track(++lastId, box, time));
                 trackByBox.put(i, tracks.getLast());
             }
         }
+        trackByBox.forEach((index, track) -> {
+            if (track.evidence < PROOF) {
+                track.evidence = Math.max(0, track.evidence + boxes.get(index).score() - STRONG_SCORE);
+            }
+        });
         if (tracks.size() > MAX_TRACKS) {
             tracks.sort(Comparator.comparingLong(track -> -track.seenAt));
             tracks.subList(MAX_TRACKS, tracks.size()).clear();
@@ -79,8 +91,8 @@ final class Tracker {
         for (Track track : tracks) {
             double seconds = (time - track.seenAt) / 1000.0;
             double reach = Math.min(JITTER + seconds * (track.isConfirmed() ? DRIFT : UNKNOWN_SPEED), MAX_DISTANCE);
-            double weakReach = track.isConfirmed() ? JITTER : 0;
             boolean takesClutter = time - track.strongAt <= DOUBT_MILLIS;
+            double weakReach = track.isConfirmed() && (takesClutter || track.evidence >= PROOF) ? JITTER : 0;
             Point predicted = track.predictCenter(time);
             for (int i = 0; i < boxes.size(); i++) {
                 Box box = boxes.get(i);
