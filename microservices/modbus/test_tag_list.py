@@ -150,11 +150,15 @@ def test_column_numbers_read_a_list_without_a_header(tags):
     assert tags("40001,Name,REAL\n40003,b,INT\n", columns={"tag": "2", "address": "1", "type": "3"}) == {"Name": "40001 REAL", "b": "40003 INT"}
 
 
-def test_column_numbers_leave_the_built_in_headers_in_effect(tags):
-    text, columns = "No,Point,Address,Data type,Factor\n1,heat,40001,INT,0.1\n2,flow,40003,FLOAT32,\n", {"tag": "2", "address": "3"}
-    assert tags(text, columns=columns) == {"heat": "40001 INT * 0.1", "flow": "40003 FLOAT32"}
-    # The address shows that this line is data, although it has two built-in headers.
-    assert tags("1,Signal,40001,Count\n", columns=columns) == {"Signal": "40001"}
+@pytest.mark.parametrize("column", ["Gain,10", "Offset,2", "Type,Analog", "Function,Oil temperature", "Resolution,16", "Size,2"])
+def test_column_numbers_read_no_other_column(tags, column):
+    header, cell = column.split(",")
+    assert tags(f"Point,Address,{header}\nheat,40001,{cell}\n", columns={"tag": "1", "address": "2"}) == {"heat": "40001"}
+
+
+@pytest.mark.parametrize("padding", ["\t", ",;;"])
+def test_padding_is_not_the_delimiter_of_a_list_without_a_header(tags, padding):
+    assert tags(f"a,40001{padding}\nb,40002{padding}\n", columns={"tag": "1", "address": "2"}) == {"a": "40001", "b": "40002"}
 
 
 def test_rejection_lists_the_headers_and_suggests_a_mapping(tags):

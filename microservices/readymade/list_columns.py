@@ -44,18 +44,10 @@ class ListColumns(NamedTuple):
         is_headerless = bool(mapping.get("name")) and not _missing_headers([], mapping)
         positions = self._positions([], mapping) if is_headerless else {}
         fullest: list[str] = []
-        header: list[str] = []
-        may_start_with_header = bool(positions)
         try:
             delimiter = _likeliest_delimiter(path) if is_headerless else ""
             for line, row in CsvFile(path, delimiter=delimiter, columns=[str(position) for position in range(MAX_COLUMNS)]).rows():
                 cells = list(row.values())
-                if may_start_with_header and sum(map(bool, cells)) > 1 and not cells[0].startswith("#"):
-                    may_start_with_header = False
-                    if self._has_built_in_headers(cells, mapping):
-                        positions, header = self._positions(cells, mapping), cells
-                if cells == header:
-                    continue
                 if not positions:
                     positions = {} if is_headerless else self._positions(cells, mapping)
                     fullest = max(fullest, [cell for cell in cells if cell], key=len)
@@ -72,19 +64,13 @@ class ListColumns(NamedTuple):
                 f"columns: {{{self.setting_keys['name']}: HEADER, {self.address_keys[0]}: HEADER}}"
             )
 
-    def _has_built_in_headers(self, cells: list[str], mapping: Mapping[str, str]) -> bool:
-        """Returns whether a line is a header although `mapping` needs none: it has two built-in headers, and no digit in a mapped column."""
-        titles = {key: cells[position] for key, position in self._positions(cells, mapping).items()}
-        has_digit = any(re.search(r"\d", title) for key, title in titles.items() if key in mapping)
-        return not has_digit and sum(_normalize(title) in self.headers[key].split() for key, title in titles.items()) > 1
-
     def _positions(self, cells: list[str], mapping: Mapping[str, str]) -> dict[str, int]:
         """Returns the position of each known column if the cells are a header, or else an empty dict."""
         if _missing_headers(cells, mapping):
             return {}
         mapped = {key: _position(column, cells) for key, column in mapping.items()}
         # A mapped column loses its built-in meaning.
-        by_title = {_normalize(cell): at for at, cell in reversed(list(enumerate(cells))) if cell and at not in mapped.values()}
+        by_title = {re.sub(r"[\W_]", "", cell.lower()): at for at, cell in reversed(list(enumerate(cells))) if cell and at not in mapped.values()}
         built_in = {key: next((by_title[title] for title in titles.split() if title in by_title), -1) for key, titles in self.headers.items()}
         positions = {key: position for key, position in (built_in | mapped).items() if position >= 0}
         return positions if "name" in positions and any(key in positions for key in self.address_keys) else {}
@@ -98,11 +84,12 @@ def _likeliest_delimiter(path: Path) -> str:
     sample = [line for line in itertools.islice(lines(path, encoding_of(path), MAX_ROW_CHARS), SAMPLE_ROWS) if not line.startswith("#")]
     if sample and sample[0].lower().startswith(("sep=", '"sep=')):
         return ""
-    return max(";\t|,", key=lambda mark: sum(len(next(csv.reader([line], delimiter=mark, skipinitialspace=True), [])) > 1 for line in sample))
 
+    def score(mark: str) -> int:  # a mark that only pads the end of a line counts less
+        rows = (next(csv.reader([line], delimiter=mark, skipinitialspace=True)) or [""] for line in sample)
+        return sum(min(len(cells), 2) + min(sum(bool(cell.strip()) for cell in cells), 2) for cells in rows)
 
-def _normalize(cell: str) -> str:
-    return re.sub(r"[\W_]", "", cell.lower())
+    return max(";\t|,", key=score)
 
 
 def _missing_headers(cells: list[str], mapping: Mapping[str, str]) -> list[str]:

@@ -31,7 +31,11 @@ record CsvText(List<String> lines) {
      *
      * @param end the index of the next line
      */
-    record Line(List<String> cells, int end) {}
+    record Line(List<String> cells, int end) {
+        long filledCells() {
+            return cells.stream().filter(cell -> !cell.isEmpty()).count();
+        }
+    }
 
     /**
      * Decodes the content in each plausible encoding, most likely first: Unicode if it is valid, otherwise the Western
@@ -42,7 +46,8 @@ record CsvText(List<String> lines) {
         int oddZerosExcess = IntStream.range(0, content.length)
                 .map(i -> content[i] != 0 ? 0 : i % 2 * 2 - 1)
                 .sum();
-        if (Math.abs(oddZerosExcess) > Math.max(content.length / 10, 1)) {
+        // A byte order mark (FE FF or FF FE) wins, because full-width spaces put their zeros on the other side.
+        if (Math.abs(oddZerosExcess) > Math.max(content.length / 10, 1) && (content[0] & 0xFE) != 0xFE) {
             return List.of(of(
                     new String(content, oddZerosExcess > 0 ? StandardCharsets.UTF_16LE : StandardCharsets.UTF_16BE)));
         }
@@ -77,28 +82,29 @@ record CsvText(List<String> lines) {
         return new Line(cells, end);
     }
 
-    /** Returns the delimiter that splits the most lines. The comma loses ties, because it may be a decimal mark. */
+    /**
+     * Returns the delimiter that splits the most lines. One that only pads their ends counts less. The comma loses ties,
+     * because it may be a decimal mark.
+     */
     char likeliestDelimiter() {
         return Stream.of(';', '\t', '|', ',')
                 .max(Comparator.comparing(delimiter -> sample(delimiter, SAMPLE_LINES)
-                        .filter(line -> line.cells.size() > 1)
-                        .count()))
+                        .mapToLong(line -> Math.min(line.cells.size(), 2) + Math.min(line.filledCells(), 2))
+                        .sum()))
                 .orElseThrow();
     }
 
     /** Returns the first of the lines with the most filled cells. */
     Line likeliestHeader() {
         return sample(likeliestDelimiter(), SAMPLE_LINES)
-                .max(Comparator.comparing(line ->
-                        line.cells.stream().filter(cell -> !cell.isEmpty()).count()))
+                .max(Comparator.comparing(Line::filledCells))
                 .orElse(new Line(List.of(), 0));
     }
 
     /** Returns the first line with more than one filled cell, which passes over a title. */
     Line firstLineWithSeveralCells(char delimiter) {
         return sample(delimiter, SAMPLE_LINES)
-                .filter(line ->
-                        line.cells.stream().filter(cell -> !cell.isEmpty()).count() > 1)
+                .filter(line -> line.filledCells() > 1)
                 .findFirst()
                 .orElse(new Line(List.of(), 0));
     }

@@ -260,11 +260,6 @@ public final class LimitsFile extends ListFile {
     }
 
     @Override
-    protected boolean hasRowsLikeHeaders() {
-        return true;
-    }
-
-    @Override
     protected String headerKey(String header) {
         return LimitColumns.headerKey(header, mayBeAlarmList);
     }

@@ -124,11 +124,6 @@ public abstract class ListFile {
     /** Called if the last row seems truncated: it has no line break and lacks cells that all other rows have. */
     protected void onTruncated() {}
 
-    /** Returns whether ordinary cells may be spelled like headers, as the priority {@code High} is. */
-    protected boolean hasRowsLikeHeaders() {
-        return false;
-    }
-
     /** Normalizes a header for the lookup. */
     protected String headerKey(String header) {
         return normalize(header);
@@ -154,10 +149,15 @@ public abstract class ListFile {
         List<CsvText> texts = CsvText.decodings(content);
         likeliestText = texts.getFirst();
         if (mapping.isHeaderless()) {
-            return isHeader.test(
-                            mapping.indexesIn(List.of(), this::columnIndexes).keySet())
-                    ? readNumberedColumns()
-                    : 0;
+            Map<String, Integer> indexes = mapping.indexesIn(List.of(), this::columnIndexes);
+            if (!isHeader.test(indexes.keySet())) {
+                return 0;
+            }
+            char delimiter = likeliestText.likeliestDelimiter();
+            warnOfUnreadHeaders(likeliestText.firstLineWithSeveralCells(delimiter));
+            List<String> blankHeader = Collections.nCopies(likeliestText.width(delimiter), "");
+            readRows(likeliestText.lines(), likeliestText.firstRow(), new CsvRows(delimiter), blankHeader, indexes);
+            return 1;
         }
         for (CsvText text : texts) {
             for (int i = 0; i < text.lines().size(); i++) {
@@ -179,42 +179,23 @@ public abstract class ListFile {
     }
 
     /**
-     * Reads a list whose mapping has only column numbers. Its first line is still a header if it has two built-in
-     * headers, and no digit in a mapped column. Returns what {@link #read} returns.
+     * Warns if a list whose mapping has only numbers seems to have built-in headers. They stay without effect: a column
+     * such as Type, Size or Resolution may mean something else, and would then drop or change values that are right.
      */
-    private int readNumberedColumns() {
-        char delimiter = likeliestText.likeliestDelimiter();
-        CsvRows csv = new CsvRows(delimiter);
-        CsvText.Line first = likeliestText.firstLineWithSeveralCells(delimiter);
-        Map<String, Integer> indexes = mapping.indexesIn(first.cells(), this::columnIndexes);
-        Map<String, String> titles = new TreeMap<>();
-        indexes.forEach((key, index) -> titles.put(key, CsvText.cellAt(first.cells(), index)));
-        if (titles.keySet().stream()
-                .noneMatch(
-                        key -> mapping.maps(key) && titles.getOrDefault(key, "").matches("(?sU).*\\d.*"))) {
-            titles.entrySet()
-                    .removeIf(title -> !columnIndexes(List.of(title.getValue())).containsKey(title.getKey()));
-            if (titles.size() > 1 && !hasRowsLikeHeaders()) {
-                readRows(likeliestText.lines(), first.end(), csv, first.cells(), indexes);
-                return first.end();
-            }
-            titles.keySet().removeIf(mapping::maps);
-            titles.values().stream()
-                    .findFirst()
-                    .ifPresent(title -> warning(
-                            first.end(),
-                            "AION reads this line as data and ignores the column '" + title
-                                    + "', because 'columns' has only numbers"
-                                    + " (if the line is a header, map a column by its header)"));
+    private void warnOfUnreadHeaders(CsvText.Line first) {
+        Map<Boolean, String> cellsByMapped = mapping.indexesIn(first.cells(), this::columnIndexes).entrySet().stream()
+                .collect(Collectors.partitioningBy(
+                        column -> mapping.maps(column.getKey()),
+                        Collectors.mapping(
+                                column -> RowGroup.quote(CsvText.cellAt(first.cells(), column.getValue())),
+                                Collectors.joining(", "))));
+        String titles = cellsByMapped.getOrDefault(false, "");
+        if (!titles.isEmpty() && cellsByMapped.getOrDefault(true, "").chars().noneMatch(Character::isDigit)) {
+            warning(
+                    first.end(),
+                    "AION reads this line as data and ignores " + titles + ", because 'columns' has only numbers"
+                            + " (if the line is a header, map a column by its header)");
         }
-        List<String> blankHeader = Collections.nCopies(likeliestText.width(delimiter), "");
-        readRows(
-                likeliestText.lines(),
-                likeliestText.firstRow(),
-                csv,
-                blankHeader,
-                mapping.indexesIn(List.of(), this::columnIndexes));
-        return 1;
     }
 
     /**

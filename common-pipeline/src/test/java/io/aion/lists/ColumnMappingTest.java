@@ -1,5 +1,6 @@
 package io.aion.lists;
 
+import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -159,25 +160,28 @@ class ColumnMappingTest {
     }
 
     @Test
-    void columnNumbersLeaveTheBuiltInHeadersOfATagListInEffect() {
+    void columnNumbersWarnOfTheBuiltInHeadersThatTheyIgnore() {
         ReadyMade plc = readyMade("modbus: {host: plc, read: t.csv, columns: {tag: 2, address: 3}}");
 
-        TagList list = TagList.of(
-                "t.csv", bytes("No,Point,Address,Data type,Factor\n1,heat,40001,INT,0.1\n2,flow,40003,FLOAT32,"), plc);
+        TagList list = TagList.of("t.csv", bytes("No,Point,Address,Data type,Factor\n1,heat,40001,INT,0.1"), plc);
 
-        assertThat(list.describeRows())
-                .containsExactly(
-                        "t.csv:2: heat: address 40001, factor 0.1, type INT",
-                        "t.csv:3: flow: address 40003, type FLOAT32");
-        // The address shows that this line is data, although it has two built-in headers.
-        assertThat(TagList.of("t.csv", bytes("1,Signal,40001,Count"), plc).names())
-                .containsExactly("Signal");
-        // One built-in header is not proof enough.
-        assertThat(TagList.of("t.csv", bytes("No,Point,Reg,Factor\n1,heat,40001,0.1"), plc)
-                        .faults())
+        assertThat(list.names()).containsExactly("heat");
+        assertThat(list.faults())
                 .singleElement()
                 .asString()
-                .contains("t.csv:1: warning", "'Factor'", "only numbers");
+                .contains("t.csv:1: warning", "'Data type'", "'Factor'", "only numbers");
+        // The address shows that this line is data, although it has two built-in headers.
+        assertThat(TagList.of("t.csv", bytes("1,Signal,40001,Count"), plc).faults())
+                .isEmpty();
+    }
+
+    @Test
+    void paddingHidesNeitherTheDelimiterNorTheEncoding() {
+        ReadyMade plc = readyMade("modbus: {host: plc, read: t.csv, columns: {tag: 1, address: 2}}");
+        byte[] wide = ("\uFEFFheat" + "\u3000".repeat(30) + ",40001").getBytes(UTF_16LE);
+
+        assertThat(TagList.of("t.csv", bytes("heat,40001\t\n"), plc).names()).containsExactly("heat");
+        assertThat(TagList.of("t.csv", wide, plc).names()).containsExactly("heat");
     }
 
     @Test
