@@ -116,7 +116,8 @@ public final class ServiceClient {
             throws IOException {
         RestClient.RequestBodySpec request = restClient
                 .method(HttpMethod.valueOf(method))
-                .uri(URI.create(url))
+                .uri(URI.create(
+                        URI.create(url).toASCIIString())) // The connection itself would not encode other characters.
                 .headers(all -> all.setAll(headers))
                 .contentLength(body.length)
                 .body(out -> out.write(body));

@@ -54,6 +54,14 @@ class ServiceClientTest {
     }
 
     @Test
+    void pathKeepsItsEscapesAndGetsThoseThatItLacks() throws IOException {
+        String url =
+                serve(exchange -> answer(exchange, 200, exchange.getRequestURI().toString()));
+
+        assertThat(client.get(url + "/%2F/é?a=%26").body()).hasContent("/api/%2F/%C3%A9?a=%26");
+    }
+
+    @Test
     void redirectIsNotFollowedWithTheToken() throws IOException {
         String url = serve(exchange -> {
             exchange.getResponseHeaders().set("Location", "/elsewhere");
