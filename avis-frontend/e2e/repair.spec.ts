@@ -84,9 +84,9 @@ test("a reading leads to its window's results, and a late one says that a resend
   await send("valid", 1, { press: "p1", kn: 1, at });
   await send("per-5s", 1, { press: "p1", kn: 1, at });
   await page.goto("./#parked");
-  const late = page.locator(".parked li", { hasText: "Sending this kanban again can't succeed." });
+  const late = page.locator(".parked li", { hasText: "Sending this kanban again can't succeed unless" });
   await expect(late).toHaveCount(2);
-  await expect(late.first().getByRole("button", { name: "Send again" })).toBeDisabled();
+  await expect(late.first().getByRole("button", { name: "Send again" })).toBeEnabled();
 });
 
 test.describe("in Japanese", () => {

@@ -164,7 +164,7 @@ export const en = {
   andMore: (count: string) => `And ${count} more.`,
   noneParked: "None.",
   /** `cause` is the code that a rule or connector has recorded with a dead letter. */
-  causeAdvice: (cause: string, isFutile: boolean): string => (isFutile ? `Sending this kanban again can't succeed. ${cause === "late" ? "The rule has already passed its time." : "Send a new command instead."}` : ""),
+  causeAdvice: (cause: string, isFutile: boolean): string => (isFutile ? "Sending this kanban again can't succeed. Send a new command instead." : cause === "late" ? "Sending this kanban again can't succeed unless you change the rule's 'time' or 'by'." : ""),
   resend: "Send again",
   drop: "Drop",
   confirmDrop: "Delete this kanban permanently?",

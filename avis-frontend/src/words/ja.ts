@@ -152,7 +152,7 @@ export const ja: Words = {
   unroutedHelp: "次のサービスが見つからなかったかんばんです。",
   andMore: (count) => `ほか ${count} 件`,
   noneParked: "ありません。",
-  causeAdvice: (cause, isFutile) => (isFutile ? "再送しても成功しません。" : "") + (JAPANESE_REFUSALS[cause] ?? ""),
+  causeAdvice: (cause, isFutile) => (isFutile ? "再送しても成功しません。" : cause === "late" ? "ルールの time か by を変更しない限り、再送しても成功しません。" : "") + (JAPANESE_REFUSALS[cause] ?? ""),
   resend: "再送する",
   drop: "削除",
   confirmDrop: "完全に削除しますか?",
