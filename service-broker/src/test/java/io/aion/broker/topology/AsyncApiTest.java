@@ -99,6 +99,7 @@ class AsyncApiTest {
                         KanbanMover.DELIVERED_IN_HEADER,
                         "aion-resent",
                         DeadHeaders.REASON,
+                        DeadHeaders.CAUSE,
                         DeadHeaders.QUEUE,
                         DeadHeaders.SERVICE,
                         DeadHeaders.NUMBER,
