@@ -92,5 +92,5 @@ function describeWrite(write: ShowWrite | undefined, now: number, { screen, form
   const at = format.eventTime(write.at, now);
   // With QoS 0, the broker confirms nothing.
   const written = write.qos === "1" ? screen.arrived(at) : screen.written(at);
-  return { sent: write.qos ? screen.waitsForBroker(at) : screen.sending, written, refused: screen.refused(at, escapeHidden(write.reason), write.cause), unknown: write.qos ? screen.expired : screen.unconfirmed }[write.state];
+  return { sent: write.qos ? screen.waitsForBroker(at) : screen.sending, written, refused: screen.refused(at, { reason: escapeHidden(write.reason), cause: write.cause }), unknown: write.qos ? screen.expired : screen.unconfirmed }[write.state];
 }

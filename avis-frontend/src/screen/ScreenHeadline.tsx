@@ -93,7 +93,7 @@ export function OtherAlarms({ show: { alarms = [], inactive = [], blind = [], un
       {blind.map(({ service, reason, cause }) => (
         <li key={service} className="alarm-line">
           <Icon icon="warning" />
-          <p>{words.alarms.cannotEvaluate(service, escapeHidden(reason), cause)}</p>
+          <p>{words.alarms.cannotEvaluate(service, { reason: escapeHidden(reason), cause })}</p>
         </li>
       ))}
       {others.map((alarm) => (

@@ -13,7 +13,7 @@ export const alarmsInEnglish = {
   shelved: (to: string, user: string, reason: string) => `Shelved until ${to}${user && ` by ${user}`}: ${reason}`,
   emptyList: "No rule reports an alarm.",
   noneActive: "No active alarm.",
-  cannotEvaluate: (service: string, reason: string, _cause: string) => `${service} can't evaluate its input: ${reason}`,
+  cannotEvaluate: (service: string, { reason }: { reason: string; cause: string }) => `${service} can't evaluate its input: ${reason}`,
   coverage: (checked: string, limits: string) => `${checked} of ${limits} limits are checked`,
   someLimitsUnchecked: "No alarm, but some limits are not checked.",
   /**
@@ -57,7 +57,7 @@ export const alarmsInJapanese: typeof alarmsInEnglish = {
   shelved: (to, user, reason) => `${to} まで保留${user && ` (${user})`}: ${reason}`,
   emptyList: "一覧に表示するアラームはありません。",
   noneActive: "発生中のアラームはありません",
-  cannotEvaluate: (service, reason, cause) => `${japaneseAlert("cant-judge", service)}。${JAPANESE_BLIND_CAUSES[cause] ?? reason}`,
+  cannotEvaluate: (service, { reason, cause }) => `${japaneseAlert("cant-judge", service)}。${JAPANESE_BLIND_CAUSES[cause] ?? reason}`,
   coverage: (checked, limits) => `しきい値 ${limits} 件中 ${checked} 件を監視中`,
   someLimitsUnchecked: "アラームはありませんが、監視できていないしきい値があります",
   uncheckedCauses: { unheard: "データを受信していません", silent: "データが途絶えています", waiting: "次の全点読み取りを待っています", missing: "データにこのタグがありません", invalid: "有効な値がありません", stale: "このタグの受信が途絶えています", dependent: "条件または設定値のタグが無効です", unreadable: "この行の発報条件を読み取れません", impossible: "この型では発報しない設定値です" },
