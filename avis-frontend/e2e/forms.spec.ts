@@ -224,6 +224,8 @@ for (const { way, words, options } of [
           // The kanban page also polls for its newest kanban.
           if (`${request.method()} ${pathOf(request)}` === call && contentOf(request).limit !== "1") sent = contentOf(request);
         });
+        // A phone's navigation bar covers the window's lower edge.
+        if (way !== "Enter") await submit.evaluate((element) => element.scrollIntoView({ block: "center" }));
         // `force` does not wait until the button is enabled, and neither does a user.
         await (way === "Enter" ? lastField.press(key) : submit.tap({ force: true }));
         await expect.poll(() => sent).toMatchObject(expected);
