@@ -196,6 +196,8 @@ test("a command expires during an outage of the broker, and a data entry waits",
   await patiently.poll(() => broker.sockets.size).toBe(1);
   await enter("Speed", "1");
   await expect(status("Speed")).toContainText("Arrived at the broker");
+  // A control ignores a second entry within a second.
+  await page.reload();
 
   broker.unplug();
   await enter("Scrap", "3");
