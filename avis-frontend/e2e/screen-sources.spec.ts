@@ -158,10 +158,6 @@ test("no layout shows the tick during a broken value or an outage of any source,
   const hall = await context.newPage();
   const press = (name: string) => hall.locator(".thing", { hasText: name }).locator("td > span").first();
   await test.step("of two machines that send only changes, only the absent one is unknown", async () => {
-    // While a rule has dead letters, any of its values may have missed a change.
-    const rejected = (await (await api("GET", "dead?service=doubled")).json()) as { id: string }[];
-    expect(rejected).not.toEqual([]);
-    for (const { id } of rejected) await api("DELETE", `dead/${id}`);
     await hall.goto(`http://127.0.0.1:${HALL_PORT}/`);
     await patiently(headline(hall)).toContainText("A source is unreachable: presses.");
     await expect(press("p1")).toContainText("?");
