@@ -70,7 +70,8 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
 
@@ -82,68 +83,95 @@ public final class CommandTree {
     /** The character that Java substitutes for an undecodable byte. */
     private static final char REPLACEMENT_CHARACTER = '\uFFFD';
 
-    private static final List<String> TOP_LEVEL_COMMANDS = List.of(
-            "check",
-            "test",
-            "try",
-            "apply",
-            "diff",
-            "rollback",
-            "rollout",
-            "get",
-            "describe",
-            "explain",
-            "restart",
-            "env",
-            "trace",
-            "logs",
-            "send",
-            "replay",
-            "dead",
-            "alarm",
-            "forget",
-            "drain",
-            "sweep",
-            "keep",
-            "device",
-            "transfer",
-            "erase",
-            "backup",
-            "restore",
-            "top",
-            "web",
-            "new",
-            "completion");
+    /** A command's full name, such as {@code get services}, and its class or specification for picocli. */
+    private record Entry(String name, Supplier<Object> definition) {}
 
-    /** The subcommands of each command that has any. */
-    private static final Map<String, List<String>> SUBCOMMANDS = Map.ofEntries(
-            Map.entry(
-                    "get",
-                    List.of(
-                            "services",
-                            "queues",
-                            "kanban",
-                            "alarms",
-                            "devices",
-                            "transfers",
-                            "file",
-                            "revisions",
-                            "sweeps",
-                            "picks",
-                            "audit",
-                            "health",
-                            "own-pods",
-                            "erasures")),
-            Map.entry("rollout", List.of("status", "pause", "resume", "promote", "first")),
-            Map.entry("dead", List.of("list", "show", "resend", "drop")),
-            Map.entry("alarm", List.of("seen", "shelve", "unshelve")),
-            Map.entry("sweep", List.of("plan", "now")),
-            Map.entry("device", List.of("invite", "join", "admit", "allow", "hold", "release", "remove")),
-            Map.entry("transfer", List.of("pause", "resume", "cancel")),
-            Map.entry("erase", List.of("person", "service", "again")),
-            Map.entry("web", List.of("user")),
-            Map.entry("web user", List.of("add", "list", "remove")),
-            Map.entry("new", List.of("service")));
+    /** All commands, in the order of the help. */
+    private static final List<Entry> COMMANDS = List.of(
+            command("check", CheckCommand.class),
+            command("test", TestCommand.class),
+            command("try", TryCommand.class),
+            command("apply", ApplyCommand.class),
+            command("diff", DiffCommand.class),
+            command("rollback", RollbackCommand.class),
+            group(
+                    "rollout",
+                    "Monitors and controls the roll-out of a change to the workers. 'rollout undo' reverts the change.",
+                    "undo",
+                    "history",
+                    "restart"),
+            command("rollout status", RolloutStatusCommand.class),
+            command("rollout pause", RolloutControlCommand.Pause.class),
+            command("rollout resume", RolloutControlCommand.Resume.class),
+            command("rollout promote", RolloutControlCommand.Promote.class),
+            command("rollout first", RolloutFirstCommand.class),
+            group("get", "Lists services, queues, kanban, alarms, health alerts, devices and other resources."),
+            command("get services", GetServicesCommand.class),
+            command("get queues", GetQueuesCommand.class),
+            command("get kanban", GetKanbanCommand.class),
+            command("get alarms", GetAlarmsCommand.class),
+            command("get devices", GetDevicesCommand.class),
+            command("get transfers", GetTransfersCommand.class),
+            command("get file", GetFileCommand.class),
+            command("get revisions", GetRevisionsCommand.class),
+            command("get sweeps", GetSweepsCommand.class),
+            command("get picks", GetPicksCommand.class),
+            command("get audit", GetAuditCommand.class),
+            command("get health", GetHealthCommand.class),
+            command("get own-pods", GetOwnPodsCommand.class),
+            command("get erasures", GetErasuresCommand.class),
+            command("describe", DescribeCommand.class),
+            command("explain", ExplainCommand.class),
+            command("restart", RestartCommand.class),
+            command("env", EnvCommand.class),
+            command("trace", TraceCommand.class),
+            command("logs", LogsCommand.class),
+            command("send", SendCommand.class),
+            command("replay", ReplayCommand.class),
+            group("dead", "Manages dead letters: kanban that failed ('dead') or had no receiver ('unrouted')."),
+            command("dead list", DeadListCommand.class),
+            command("dead show", DeadShowCommand.class),
+            command("dead resend", DeadResendCommand.class),
+            command("dead drop", DeadDropCommand.class),
+            group("alarm", "Acknowledges an alarm, or shelves (suppresses) it for a time."),
+            command("alarm seen", RuleActionCommand.Seen.class),
+            command("alarm shelve", RuleActionCommand.Shelve.class),
+            command("alarm unshelve", RuleActionCommand.Unshelve.class),
+            command("forget", RuleActionCommand.Forget.class),
+            command("drain", DrainCommand.class),
+            group("sweep", "Shows which files the data-sweeper would delete, or runs the cleanup now."),
+            command("sweep plan", SweepPlanCommand.class),
+            command("sweep now", SweepNowCommand.class),
+            command("keep", KeepCommand.class),
+            group(
+                    "device",
+                    "Pairs devices so that they can exchange kanban, sets their permissions, and manages workers."),
+            command("device invite", DeviceInviteCommand.class),
+            command("device join", DeviceJoinCommand.class),
+            command("device admit", DeviceAdmitCommand.class),
+            command("device allow", DeviceAllowCommand.class),
+            command("device hold", WorkerHoldCommand.Hold.class),
+            command("device release", WorkerHoldCommand.Release.class),
+            command("device remove", DeviceRemoveCommand.class),
+            group("transfer", "Pauses or resumes sending to another device, or cancels a file transfer."),
+            command("transfer pause", TransferPauseCommand.class),
+            command("transfer resume", TransferResumeCommand.class),
+            command("transfer cancel", TransferCancelCommand.class),
+            group("erase", "Permanently erases personal data, by person or by microservice and time range."),
+            command("erase person", ErasePersonCommand.class),
+            command("erase service", EraseServiceCommand.class),
+            command("erase again", EraseAgainCommand.class),
+            command("backup", BackupCommand.class),
+            command("restore", RestoreCommand.class),
+            command("top", TopCommand.class),
+            command("web", WebCommand.class),
+            group("web user", "Manages the users who may open the web page from other machines."),
+            command("web user add", WebUserAddCommand.class),
+            command("web user list", WebUserListCommand.class),
+            command("web user remove", WebUserRemoveCommand.class),
+            group("new", "Creates a new microservice."),
+            command("new service", NewServiceCommand.class),
+            command("completion", CompletionCommand.class));
 
     private CommandTree() {}
 
@@ -161,129 +189,41 @@ public final class CommandTree {
         return commandLine.execute(CommandAliases.escapeAtFiles(commandLine, args));
     }
 
-    /** Builds the complete command tree. */
-    public static CommandLine build(Env env) {
-        return configure(env, withSubcommands(new RootCommand(env), "", TOP_LEVEL_COMMANDS));
-    }
-
     /**
      * Builds only the part of the command tree that the arguments need. Building the whole tree would take most of the
-     * run time, because picocli inspects each command class by reflection.
+     * run time, because picocli inspects each command class by reflection. Without arguments, it builds the whole
+     * tree.
      */
     public static CommandLine build(Env env, String... args) {
-        if (args.length == 0 || !TOP_LEVEL_COMMANDS.contains(args[0])) {
-            return build(env);
-        }
-        List<String> subcommands = SUBCOMMANDS.getOrDefault(args[0], List.of());
-        boolean hasKnownSubcommand = args.length > 1 && subcommands.contains(args[1]);
-        CommandLine command = withSubcommands(
-                createCommand(args[0]), args[0] + " ", hasKnownSubcommand ? List.of(args[1]) : subcommands);
-        return configure(env, new CommandLine(new RootCommand(env)).addSubcommand(args[0], command));
+        return configure(env, withSubcommands(new RootCommand(env), "", List.of(args)));
     }
 
-    private static CommandLine withSubcommands(Object command, String prefix, List<String> names) {
+    /** Adds the subcommand that the first argument names, or else all subcommands. */
+    private static CommandLine withSubcommands(Object command, String prefix, List<String> args) {
         CommandLine commandLine = new CommandLine(command);
-        for (String name : names) {
-            List<String> subcommands = SUBCOMMANDS.getOrDefault(prefix + name, List.of());
-            commandLine.addSubcommand(
-                    name, withSubcommands(createCommand(prefix + name), prefix + name + " ", subcommands));
+        List<Entry> named = subcommands(prefix)
+                .filter(entry -> !args.isEmpty() && entry.name().equals(prefix + args.getFirst()))
+                .toList();
+        List<String> rest = named.isEmpty() ? List.of() : args.subList(1, args.size());
+        for (Entry entry : named.isEmpty() ? subcommands(prefix).toList() : named) {
+            String word = entry.name().substring(prefix.length());
+            commandLine.addSubcommand(word, withSubcommands(entry.definition().get(), entry.name() + " ", rest));
         }
         return commandLine;
     }
 
-    private static Object createCommand(String name) {
-        return switch (name) {
-            case "check" -> new CheckCommand();
-            case "test" -> new TestCommand();
-            case "try" -> new TryCommand();
-            case "replay" -> new ReplayCommand();
-            case "apply" -> new ApplyCommand();
-            case "diff" -> new DiffCommand();
-            case "rollback" -> new RollbackCommand();
-            case "rollout" ->
-                CommandGroup.of(
-                        "Monitors and controls the roll-out of a change to the workers. 'rollout undo' reverts the change.",
-                        "undo",
-                        "history",
-                        "restart");
-            case "rollout status" -> new RolloutStatusCommand();
-            case "rollout pause" -> new RolloutControlCommand.Pause();
-            case "rollout resume" -> new RolloutControlCommand.Resume();
-            case "rollout promote" -> new RolloutControlCommand.Promote();
-            case "rollout first" -> new RolloutFirstCommand();
-            case "get" ->
-                CommandGroup.of("Lists services, queues, kanban, alarms, health alerts, devices and other resources.");
-            case "get services" -> new GetServicesCommand();
-            case "get queues" -> new GetQueuesCommand();
-            case "get kanban" -> new GetKanbanCommand();
-            case "get devices" -> new GetDevicesCommand();
-            case "get transfers" -> new GetTransfersCommand();
-            case "get file" -> new GetFileCommand();
-            case "get revisions" -> new GetRevisionsCommand();
-            case "get sweeps" -> new GetSweepsCommand();
-            case "get picks" -> new GetPicksCommand();
-            case "get own-pods" -> new GetOwnPodsCommand();
-            case "get health" -> new GetHealthCommand();
-            case "get audit" -> new GetAuditCommand();
-            case "get erasures" -> new GetErasuresCommand();
-            case "describe" -> new DescribeCommand();
-            case "explain" -> new ExplainCommand();
-            case "restart" -> new RestartCommand();
-            case "env" -> new EnvCommand();
-            case "trace" -> new TraceCommand();
-            case "logs" -> new LogsCommand();
-            case "send" -> new SendCommand();
-            case "dead" ->
-                CommandGroup.of("Manages dead letters: kanban that failed ('dead') or had no receiver ('unrouted').");
-            case "dead list" -> new DeadListCommand();
-            case "dead show" -> new DeadShowCommand();
-            case "dead resend" -> new DeadResendCommand();
-            case "dead drop" -> new DeadDropCommand();
-            case "get alarms" -> new GetAlarmsCommand();
-            case "alarm" -> CommandGroup.of("Acknowledges an alarm, or shelves (suppresses) it for a time.");
-            case "alarm seen" -> new RuleActionCommand.Seen();
-            case "alarm shelve" -> new RuleActionCommand.Shelve();
-            case "alarm unshelve" -> new RuleActionCommand.Unshelve();
-            case "forget" -> new RuleActionCommand.Forget();
-            case "drain" -> new DrainCommand();
-            case "sweep" ->
-                CommandGroup.of("Shows which files the data-sweeper would delete, or runs the cleanup now.");
-            case "sweep plan" -> new SweepPlanCommand();
-            case "sweep now" -> new SweepNowCommand();
-            case "keep" -> new KeepCommand();
-            case "device" ->
-                CommandGroup.of(
-                        "Pairs devices so that they can exchange kanban, sets their permissions, and manages workers.");
-            case "device invite" -> new DeviceInviteCommand();
-            case "device join" -> new DeviceJoinCommand();
-            case "device admit" -> new DeviceAdmitCommand();
-            case "device allow" -> new DeviceAllowCommand();
-            case "device hold" -> new WorkerHoldCommand.Hold();
-            case "device release" -> new WorkerHoldCommand.Release();
-            case "device remove" -> new DeviceRemoveCommand();
-            case "transfer" ->
-                CommandGroup.of("Pauses or resumes sending to another device, or cancels a file transfer.");
-            case "transfer pause" -> new TransferPauseCommand();
-            case "transfer resume" -> new TransferResumeCommand();
-            case "transfer cancel" -> new TransferCancelCommand();
-            case "erase" ->
-                CommandGroup.of("Permanently erases personal data, by person or by microservice and time range.");
-            case "erase person" -> new ErasePersonCommand();
-            case "erase service" -> new EraseServiceCommand();
-            case "erase again" -> new EraseAgainCommand();
-            case "backup" -> new BackupCommand();
-            case "restore" -> new RestoreCommand();
-            case "top" -> new TopCommand();
-            case "web" -> new WebCommand();
-            case "web user" -> CommandGroup.of("Manages the users who may open the web page from other machines.");
-            case "web user add" -> new WebUserAddCommand();
-            case "web user list" -> new WebUserListCommand();
-            case "web user remove" -> new WebUserRemoveCommand();
-            case "new" -> CommandGroup.of("Creates a new microservice.");
-            case "new service" -> new NewServiceCommand();
-            case "completion" -> new CompletionCommand();
-            default -> throw new IllegalArgumentException(name);
-        };
+    /** Returns the direct subcommands. The prefix is empty, or a command's full name and a space. */
+    private static Stream<Entry> subcommands(String prefix) {
+        return COMMANDS.stream()
+                .filter(entry -> entry.name().startsWith(prefix) && entry.name().indexOf(' ', prefix.length()) < 0);
+    }
+
+    private static Entry command(String name, Class<?> type) {
+        return new Entry(name, () -> type);
+    }
+
+    private static Entry group(String name, String description, String... aliases) {
+        return new Entry(name, () -> CommandGroup.of(description, aliases));
     }
 
     private static CommandLine configure(Env env, CommandLine commandLine) {
