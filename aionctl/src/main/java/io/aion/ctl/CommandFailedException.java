@@ -38,6 +38,13 @@ public final class CommandFailedException extends RuntimeException {
         return denied;
     }
 
+    /** Throws this failure again, unless it has the exit code that the caller can handle. */
+    public void rethrowUnless(ExitCode handled) {
+        if (exitCode != handled) {
+            throw this;
+        }
+    }
+
     public ExitCode exitCode() {
         return exitCode;
     }

@@ -37,6 +37,12 @@ public record Env(
         err.println(text);
     }
 
+    /** Prints a message at once. Other messages stay in a buffer until the command ends. */
+    public void printErrNow(String text) {
+        err.println(text);
+        err.flush();
+    }
+
     /** Prints a line of data to standard output. */
     public void println(String line) {
         out.println(line);

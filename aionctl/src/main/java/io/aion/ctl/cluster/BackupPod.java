@@ -115,9 +115,8 @@ public record BackupPod(Kubectl kubectl) {
             kubectl.run("", "delete", "--wait=false", "--request-timeout=20s", pod);
         } catch (CommandFailedException e) {
             kubectl.env()
-                    .printErr("aionctl: could not delete the temporary " + pod + ". Delete it manually. "
+                    .printErrNow("aionctl: could not delete the temporary " + pod + ". Delete it manually. "
                             + e.getMessage());
-            kubectl.env().err().flush();
         }
     }
 

@@ -115,11 +115,8 @@ public abstract class ShowCommand extends AionCommand {
             env().out().flush();
             printWarning(api);
         } catch (CommandFailedException e) {
-            if (e.exitCode() != ExitCode.UNREACHABLE) {
-                throw e;
-            }
-            env().printErr("aionctl: " + e.getMessage());
-            env().err().flush();
+            e.rethrowUnless(ExitCode.UNREACHABLE);
+            env().printErrNow("aionctl: " + e.getMessage());
             initialFailure = hasSucceeded ? null : e;
         }
     }
@@ -127,8 +124,7 @@ public abstract class ShowCommand extends AionCommand {
     private void printWarning(AionApi api) {
         String warning = warning(api);
         if (!warning.isEmpty()) {
-            env().printErr(warning);
-            env().err().flush();
+            env().printErrNow(warning);
         }
     }
 }

@@ -297,9 +297,7 @@ public final class LogsCommand extends AionCommand {
                 print(api, instance, 0, source);
                 reportError("");
             } catch (CommandFailedException e) {
-                if (e.exitCode() != ExitCode.UNREACHABLE) {
-                    throw e;
-                }
+                e.rethrowUnless(ExitCode.UNREACHABLE);
                 reportError("aionctl: " + e.getMessage());
             }
         }
@@ -311,8 +309,7 @@ public final class LogsCommand extends AionCommand {
      */
     private synchronized void reportError(String message) {
         if (!message.isEmpty() && !message.equals(lastError)) {
-            env().printErr(message);
-            env().err().flush();
+            env().printErrNow(message);
         }
         lastError = message;
     }

@@ -94,9 +94,7 @@ final class WorkerLogs {
                         POLL_LOOKBACK, deviceOption.name().isPresent() ? StoredLogs.PAGE_SIZE : LINES_PER_POLL, true));
                 unreachableDevices.remove("");
             } catch (CommandFailedException e) {
-                if (e.exitCode() != ExitCode.UNREACHABLE) {
-                    throw e;
-                }
+                e.rethrowUnless(ExitCode.UNREACHABLE);
                 warnOnce("", "aionctl: " + e.getMessage());
             }
         }
@@ -153,8 +151,7 @@ final class WorkerLogs {
     /** Prints a warning once per outage of a device. */
     private void warnOnce(String deviceName, String message) {
         if (unreachableDevices.add(deviceName)) {
-            env.printErr(message);
-            env.err().flush();
+            env.printErrNow(message);
         }
     }
 }

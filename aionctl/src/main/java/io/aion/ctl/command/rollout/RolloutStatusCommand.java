@@ -88,8 +88,7 @@ public final class RolloutStatusCommand extends AionCommand {
         while (isActive(rollout) && !isWaitingForKanban(rollout)) {
             if (!status.equals(printedStatus)) {
                 printedStatus = status;
-                env().printErr(Table.printable(status));
-                env().err().flush();
+                env().printErrNow(Table.printable(status));
             }
             if (!PollDelay.sleep(Long.MAX_VALUE, POLL_INTERVAL)) {
                 throw new CommandFailedException(ExitCode.INTERRUPTED, "");
@@ -98,9 +97,7 @@ public final class RolloutStatusCommand extends AionCommand {
                 rollout = fetch(api);
                 status = rollout.text("summary");
             } catch (CommandFailedException e) {
-                if (e.exitCode() != ExitCode.UNREACHABLE) {
-                    throw e;
-                }
+                e.rethrowUnless(ExitCode.UNREACHABLE);
                 status = "aionctl: " + e.getMessage();
             }
         }

@@ -224,14 +224,11 @@ public final class TopCommand extends AionCommand {
      * Rethrows other failures.
      */
     private void reportError(CommandFailedException e) {
-        if (e.exitCode() != ExitCode.UNREACHABLE) {
-            throw e;
-        }
+        e.rethrowUnless(ExitCode.UNREACHABLE);
         String message = String.valueOf(e.getMessage());
         if (!message.equals(lastError)) {
             drawnLineCount = 0;
-            env().printErr("aionctl: " + message);
-            env().err().flush();
+            env().printErrNow("aionctl: " + message);
         }
         lastError = message;
     }

@@ -91,9 +91,7 @@ public final class TestCommand extends Subcommand {
             failures = evaluator.failures();
             warnings = evaluator.warnings();
         } catch (CommandFailedException e) {
-            if (e.exitCode() != ExitCode.FAILED) {
-                throw e;
-            }
+            e.rethrowUnless(ExitCode.FAILED);
             failures = String.valueOf(e.getMessage()).lines().toList();
         }
         return new Result(test, failures, warnings, Duration.ofNanos(System.nanoTime() - startNanos));

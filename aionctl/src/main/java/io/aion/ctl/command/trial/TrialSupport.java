@@ -97,10 +97,9 @@ final class TrialSupport {
     static boolean warnOfPrograms(Env env, Wiring wiring, Set<String> servicesToRun) {
         List<String> programs = servicesToRun.stream().filter(wiring::isProgram).toList();
         if (!programs.isEmpty()) {
-            env.printErr(
+            env.printErrNow(
                     "Your programs " + String.join(", ", programs)
                             + " will run with AION_TRIAL=true and a separate RabbitMQ. AION does not isolate them from other systems, so their side effects, such as database writes, are real.");
-            env.err().flush();
         }
         return !programs.isEmpty();
     }

@@ -25,8 +25,7 @@ public final class WebCommand extends AionCommand {
         env().println(pageUrl + "/#code=" + code);
         if (Kubectl.of(env()).isPresent()) {
             env().out().flush();
-            env().printErr("The link works until you end this command with Ctrl-C.");
-            env().err().flush();
+            env().printErrNow("The link works until you end this command with Ctrl-C.");
             // On Kubernetes, the link uses a port that kubectl forwards until aionctl exits. So wait for kubectl, the
             // only child process.
             ProcessHandle.current()

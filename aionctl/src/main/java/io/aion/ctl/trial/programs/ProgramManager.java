@@ -144,8 +144,7 @@ public final class ProgramManager implements AutoCloseable {
 
     private Sandbox sandbox() {
         if (sandbox == null) {
-            env.printErr("starting a temporary RabbitMQ for your programs");
-            env.err().flush();
+            env.printErrNow("starting a temporary RabbitMQ for your programs");
             try {
                 sandbox = new Sandbox(env, servicesDir);
             } catch (IOException e) {

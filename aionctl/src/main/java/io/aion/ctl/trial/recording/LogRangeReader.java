@@ -101,9 +101,7 @@ public final class LogRangeReader implements Recording {
             }
             return Optional.of(names);
         } catch (CommandFailedException e) {
-            if (e.exitCode() != ExitCode.REFUSED) {
-                throw e;
-            }
+            e.rethrowUnless(ExitCode.REFUSED);
             return Optional.empty();
         }
     }
