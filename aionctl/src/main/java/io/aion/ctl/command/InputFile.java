@@ -64,13 +64,7 @@ public final class InputFile {
 
     /** Returns the number of the first line that is not valid UTF-8. */
     private static int firstInvalidLine(byte[] bytes) {
-        String[] lines = new String(bytes, StandardCharsets.ISO_8859_1).split("\n", -1);
-        for (int i = 0; i < lines.length; i++) {
-            byte[] raw = lines[i].getBytes(StandardCharsets.ISO_8859_1);
-            if (new String(raw, StandardCharsets.UTF_8).indexOf('\uFFFD') >= 0) {
-                return i + 1;
-            }
-        }
-        return 1;
+        String text = new String(bytes, StandardCharsets.UTF_8);
+        return text.substring(0, Math.max(0, text.indexOf('\uFFFD'))).split("\n", -1).length;
     }
 }

@@ -22,7 +22,7 @@ final class ServicesFileEditor {
      * The services.yml line that starts a microservice together with AION. Without the line, the microservice's first
      * kanban would wait minutes, while the generated {@code run} script does its first-time setup.
      */
-    static final String STARTUP_LINE = "  startup: yes";
+    private static final String STARTUP_LINE = "  startup: yes";
 
     private final Path file;
     private final Optional<byte[]> content;
@@ -72,11 +72,7 @@ final class ServicesFileEditor {
 
     /** Returns the default entry for services.yml. The first line is not indented. */
     static List<String> defaultEntryLines(String name, Language language) {
-        List<String> lines = new ArrayList<>(List.of(
-                MicroserviceAppender.toYamlKey(name) + ":",
-                "  command: [./" + name + "/run]",
-                STARTUP_LINE,
-                "  always: yes"));
+        List<String> lines = entryLines(name, List.of());
         if (language == Language.PYTHON) {
             lines.add(
                     "  fromFolder: yes   # Kubernetes runs the code from this folder. Remove this line to use your own image");
@@ -86,6 +82,17 @@ final class ServicesFileEditor {
                 "    # The receivers of its output, such as [{name: recorder}]. With [], it is not forwarded.",
                 "    default: []",
                 "    alert: []"));
+        return lines;
+    }
+
+    /** Returns the entry of a program that always runs, followed by further keys. */
+    static List<String> entryLines(String name, List<String> furtherLines) {
+        List<String> lines = new ArrayList<>(List.of(
+                MicroserviceAppender.toYamlKey(name) + ":",
+                "  " + ReadyMadeCopy.commandLine(name),
+                STARTUP_LINE,
+                "  always: yes"));
+        furtherLines.forEach(line -> lines.add("  " + line));
         return lines;
     }
 

@@ -1,7 +1,6 @@
 package io.aion.ctl.create;
 
 import io.aion.services.Spelling;
-import io.aion.services.change.MicroserviceAppender;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -96,14 +95,7 @@ enum StarterTemplate {
 
     /** Returns the microservice's entry for services.yml. The first line is not indented. */
     List<String> entryLines(String name) {
-        return Stream.concat(
-                        Stream.of(
-                                MicroserviceAppender.toYamlKey(name) + ":",
-                                "  command: [./" + name + "/run]",
-                                ServicesFileEditor.STARTUP_LINE,
-                                "  always: yes"),
-                        entryLines.stream().map(line -> "  " + line))
-                .toList();
+        return ServicesFileEditor.entryLines(name, entryLines);
     }
 
     static Optional<StarterTemplate> of(String label) {

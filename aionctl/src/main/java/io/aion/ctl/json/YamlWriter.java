@@ -1,6 +1,5 @@
 package io.aion.ctl.json;
 
-import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
@@ -19,55 +18,31 @@ public final class YamlWriter {
     /** Serializes a value, with a final line break. */
     public static String write(Json json) {
         StringBuilder out = new StringBuilder();
-        switch (json) {
-            case Json.Obj obj when !obj.fields().isEmpty() -> writeFields(obj.fields(), 0, out);
-            case Json.Arr arr when !arr.values().isEmpty() -> writeItems(arr.values(), 0, out);
-            default -> out.append(formatScalar(json)).append('\n');
-        }
+        write(json, "", "", out);
         return out.toString();
     }
 
-    private static void writeFields(Map<String, Json> fields, int indent, StringBuilder out) {
-        boolean isFirst = true;
-        for (Map.Entry<String, Json> field : fields.entrySet()) {
-            // In a list item, the first key follows the "- " and needs no indentation.
-            out.append(isFirst && out.length() > 0 && out.charAt(out.length() - 1) == ' ' ? "" : " ".repeat(indent));
-            isFirst = false;
-            out.append(quoteIfNeeded(field.getKey())).append(':');
-            switch (field.getValue()) {
-                case Json.Obj obj
-                when !obj.fields().isEmpty() -> {
-                    out.append('\n');
-                    writeFields(obj.fields(), indent + 2, out);
-                }
-                case Json.Arr arr
-                when !arr.values().isEmpty() -> {
-                    out.append('\n');
-                    writeItems(arr.values(), indent, out);
-                }
-                default ->
-                    out.append(' ').append(formatScalar(field.getValue())).append('\n');
-            }
+    /** Writes a value whose first line begins with {@code firstPrefix}, and whose other lines begin with the indent. */
+    private static void write(Json json, String firstPrefix, String indent, StringBuilder out) {
+        if (isScalar(json)) {
+            out.append(firstPrefix).append(formatScalar(json)).append('\n');
+        }
+        String prefix = firstPrefix;
+        for (Map.Entry<String, Json> field : json.fields().entrySet()) {
+            Json value = field.getValue();
+            // A list is not indented below its key.
+            String inner = value instanceof Json.Arr ? indent : indent + "  ";
+            write(value, prefix + quoteIfNeeded(field.getKey()) + (isScalar(value) ? ": " : ":\n" + inner), inner, out);
+            prefix = indent;
+        }
+        for (Json item : json.items()) {
+            write(item, prefix + (item.items().isEmpty() ? "- " : "-\n" + indent + "  "), indent + "  ", out);
+            prefix = indent;
         }
     }
 
-    private static void writeItems(List<Json> values, int indent, StringBuilder out) {
-        for (Json value : values) {
-            out.append(" ".repeat(indent)).append('-');
-            switch (value) {
-                case Json.Obj obj
-                when !obj.fields().isEmpty() -> {
-                    out.append(' ');
-                    writeFields(obj.fields(), indent + 2, out);
-                }
-                case Json.Arr arr
-                when !arr.values().isEmpty() -> {
-                    out.append('\n');
-                    writeItems(arr.values(), indent + 2, out);
-                }
-                default -> out.append(' ').append(formatScalar(value)).append('\n');
-            }
-        }
+    private static boolean isScalar(Json json) {
+        return json.fields().isEmpty() && json.items().isEmpty();
     }
 
     /** Formats a scalar, or an empty object or array. */

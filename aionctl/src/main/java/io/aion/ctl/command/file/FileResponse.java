@@ -3,6 +3,7 @@ package io.aion.ctl.command.file;
 import io.aion.ctl.Env;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.output.Table;
+import io.aion.services.change.Change;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -198,21 +199,17 @@ public final class FileResponse {
             // A plain string is already formatted.
             return text.value();
         }
-        String kind = change.text("kind");
-        String before = change.text("before");
-        String after = change.text("after");
-        String name = change.text("name");
-        String key = change.text("key");
-        String sign = kind.equals("ADDED") ? "+ " : kind.equals("REMOVED") ? "- " : "~ ";
-        if (change.text("subject").equals("edge")) {
-            return sign + "edge " + name + " -(" + key + ")-> " + (kind.equals("REMOVED") ? before : after);
-        }
-        String label = sign + change.text("subject") + (name.isEmpty() ? "" : " " + name);
-        return switch (kind) {
-            case "RENAMED" -> label + " renamed from " + before;
-            case "ADDED" -> label + (key.isEmpty() ? "" : " " + key + ": " + after);
-            case "REMOVED" -> label + (key.isEmpty() ? "" : " " + key + ": " + before);
-            default -> label + " " + key + ": " + before + " -> " + after;
-        };
+        Change.Kind kind = Stream.of(Change.Kind.values())
+                .filter(known -> known.name().equals(change.text("kind")))
+                .findFirst()
+                .orElse(Change.Kind.CHANGED);
+        return new Change(
+                        kind,
+                        change.text("subject"),
+                        change.text("name"),
+                        change.text("key"),
+                        change.text("before"),
+                        change.text("after"))
+                .toString();
     }
 }
