@@ -1,7 +1,8 @@
 package io.aion.services;
 
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Expands {@code $(NAME)} in commands and values. AION's predecessor, aion-core, left this to Kubernetes, so the rules
@@ -9,32 +10,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class VariableExpansion {
 
+    private static final Pattern REFERENCE = Pattern.compile("\\$\\$|\\$\\(([^)]*+)\\)");
+
     private VariableExpansion() {}
 
     /** Returns the text with the variables expanded. */
     public static String expand(String text, Map<String, String> variables) {
-        if (text.indexOf('$') < 0) {
-            return text;
-        }
-        StringBuilder out = new StringBuilder(text.length() + 16);
-        int i = 0;
-        while (i < text.length()) {
-            char c = text.charAt(i);
-            char next = i + 1 < text.length() ? text.charAt(i + 1) : '\0';
-            int closingParenthesis = next == '(' ? text.indexOf(')', i + 2) : -1;
-            if (c == '$' && next == '$') {
-                out.append('$');
-                i += 2;
-            } else if (c == '$' && closingParenthesis > 0) {
-                String name = text.substring(i + 2, closingParenthesis);
-                @Nullable String value = variables.get(name);
-                out.append(value == null ? text.substring(i, closingParenthesis + 1) : value);
-                i = closingParenthesis + 1;
-            } else {
-                out.append(c);
-                i++;
-            }
-        }
-        return out.toString();
+        return REFERENCE
+                .matcher(text)
+                .replaceAll(match -> Matcher.quoteReplacement(
+                        match.group(1) == null ? "$" : variables.getOrDefault(match.group(1), match.group())));
     }
 }

@@ -38,11 +38,7 @@ public final class ScalarReader {
         Optional<Boolean> value = Scalars.parseBoolean(node.getValue());
         if (value.isEmpty()) {
             String suggestion = Spelling.hint(node.getValue(), List.of("yes", "no", "true", "false"), "");
-            faults.error(
-                    NodeInfo.positionOf(node),
-                    message(label, node, "is not yes or no"),
-                    ShapeReader.hint(node.getValue(), suggestion));
-            return Optional.empty();
+            return reject(node, label, "is not yes or no", suggestion);
         }
         warnIfQuoted(node, label);
         return Optional.of(new Leaf(value.get(), NodeInfo.positionOf(node)));
@@ -56,9 +52,7 @@ public final class ScalarReader {
                 return readDuration(node, shape, label);
             }
             String hint = "from " + shape.min() + " to " + shape.max();
-            faults.error(
-                    position, message(label, node, "is not a whole number"), ShapeReader.hint(node.getValue(), hint));
-            return Optional.empty();
+            return reject(node, label, "is not a whole number", hint);
         }
         if (value.isEmpty() || value.getAsLong() < shape.min() || value.getAsLong() > shape.max()) {
             faults.error(position, message(label, node, "is not " + shape.describe()), shape.rangeReason());
@@ -86,11 +80,7 @@ public final class ScalarReader {
         if (millis < shape.min() * unitMillis || millis > shape.max() * unitMillis) {
             String range = "from " + formatDuration(shape.min() * unitMillis) + " to "
                     + formatDuration(shape.max() * unitMillis);
-            faults.error(
-                    position,
-                    message(label, node, "is not a length of time " + range),
-                    ShapeReader.hint(node.getValue(), "the units are ms, s, m, h and d"));
-            return Optional.empty();
+            return reject(node, label, "is not a length of time " + range, "the units are ms, s, m, h and d");
         }
         if (millis % unitMillis != 0) {
             faults.error(
@@ -111,11 +101,7 @@ public final class ScalarReader {
         String problem = text.rule().problem(node.getValue());
         if (!problem.isEmpty()) {
             String example = text.rule().example();
-            faults.error(
-                    NodeInfo.positionOf(node),
-                    message(label, node, problem),
-                    ShapeReader.hint(node.getValue(), example.isEmpty() ? "" : "as in: " + example));
-            return Optional.empty();
+            return reject(node, label, problem, example.isEmpty() ? "" : "as in: " + example);
         }
         return Optional.of(new Leaf(node.getValue(), NodeInfo.positionOf(node)));
     }
@@ -140,11 +126,7 @@ public final class ScalarReader {
     Optional<ParsedItem> readChoice(ScalarNode node, Choice choice, String label) {
         if (!choice.words().contains(node.getValue())) {
             String hint = Spelling.hint(node.getValue(), choice.words(), "");
-            faults.error(
-                    NodeInfo.positionOf(node),
-                    message(label, node, "is not " + choice.describe()),
-                    ShapeReader.hint(node.getValue(), hint));
-            return Optional.empty();
+            return reject(node, label, "is not " + choice.describe(), hint);
         }
         return Optional.of(new Leaf(node.getValue(), NodeInfo.positionOf(node)));
     }
@@ -158,6 +140,12 @@ public final class ScalarReader {
         if (node.getScalarStyle() != ScalarStyle.PLAIN) {
             faults.warning(NodeInfo.positionOf(node), message(label, node, "is in quotes"), "remove the quotes");
         }
+    }
+
+    /** Reports an invalid value. A hint about foreign syntax in the value takes the place of the given hint. */
+    private Optional<ParsedItem> reject(ScalarNode node, String label, String reason, String hint) {
+        faults.error(NodeInfo.positionOf(node), message(label, node, reason), ShapeReader.hint(node.getValue(), hint));
+        return Optional.empty();
     }
 
     private static String message(String label, ScalarNode node, String reason) {

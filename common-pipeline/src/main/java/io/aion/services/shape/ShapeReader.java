@@ -85,11 +85,7 @@ public final class ShapeReader {
             return Optional.of(scalar);
         }
         String quoteHint = shape instanceof Text ? "put quotes around a text with brackets or braces" : "";
-        faults.error(
-                positionOf(node),
-                "'" + label + "' is " + describeKind(node) + ", but must be " + shape.describe(),
-                quoteHint);
-        return Optional.empty();
+        return wrongKind(node, shape, label, quoteHint);
     }
 
     private Optional<ParsedItem> readList(Node node, ListOf list, String label) {
@@ -100,18 +96,10 @@ public final class ShapeReader {
             return read(node, list.itemShape(), label).map(item -> new Items(List.of(item), positionOf(node)));
         }
         if (!(node instanceof SequenceNode sequence)) {
-            faults.error(
-                    positionOf(node),
-                    "'" + label + "' is " + describeKind(node) + ", but must be a list",
-                    hint(node, "as in: " + list.example()));
-            return Optional.empty();
+            return wrongKind(node, list, label, "as in: " + list.example());
         }
         if (sequence.getValue().size() > list.maxEntries()) {
-            faults.error(
-                    positionOf(node),
-                    "'" + label + "' has " + sequence.getValue().size() + " entries; at most " + list.maxEntries()
-                            + " are allowed");
-            return Optional.empty();
+            return tooManyEntries(node, label, sequence.getValue().size(), list.maxEntries());
         }
         warnings.checkCommas(sequence, label);
         List<ParsedItem> items = new ArrayList<>();
@@ -145,20 +133,13 @@ public final class ShapeReader {
             return read(node, text, label);
         }
         if (!(node instanceof MappingNode mapping)) {
-            faults.error(
-                    positionOf(node),
-                    "'" + label + "' is " + describeKind(node) + ", but must be " + map.describe(),
-                    hint(node, "as in: " + map.example()));
-            return Optional.empty();
+            return wrongKind(node, map, label, "as in: " + map.example());
         }
         Map<String, Field> fields = new LinkedHashMap<>();
         Set<String> invalidKeys = new HashSet<>();
         List<Entry> entries = entryReader.read(mapping);
         if (entries.size() > map.maxEntries()) {
-            faults.error(
-                    positionOf(node),
-                    "'" + label + "' has " + entries.size() + " entries; at most " + map.maxEntries() + " are allowed");
-            return Optional.empty();
+            return tooManyEntries(node, label, entries.size(), map.maxEntries());
         }
         for (Entry entry : entries) {
             String problem = nameProblem(map, entry.key());
@@ -191,12 +172,8 @@ public final class ShapeReader {
 
     private Optional<ParsedItem> readGroup(Node node, Group group, String label) {
         if (!(node instanceof MappingNode) && !isNull(node)) {
-            String firstKey = group.keys().getFirst().name();
-            faults.error(
-                    positionOf(node),
-                    "'" + label + "' is " + describeKind(node) + ", but must be " + group.describe(),
-                    hint(node, "as in: " + firstKey + ": ..."));
-            return Optional.empty();
+            return wrongKind(
+                    node, group, label, "as in: " + group.keys().getFirst().name() + ": ...");
         }
         Map<String, Field> fields = new LinkedHashMap<>();
         Set<String> invalidKeys = new HashSet<>();
@@ -252,8 +229,15 @@ public final class ShapeReader {
         item.ifPresent(value -> fields.put(entry.key(), new Field(entry.position(), value)));
     }
 
-    private static String hint(Node node, String fallback) {
-        return node instanceof ScalarNode scalar ? hint(scalar.getValue(), fallback) : fallback;
+    private <T> Optional<T> wrongKind(Node node, Shape shape, String label, String hint) {
+        String message = "'" + label + "' is " + describeKind(node) + ", but must be " + shape.describe();
+        faults.error(positionOf(node), message, node instanceof ScalarNode text ? hint(text.getValue(), hint) : hint);
+        return Optional.empty();
+    }
+
+    private Optional<ParsedItem> tooManyEntries(Node node, String label, int count, int max) {
+        faults.error(positionOf(node), "'" + label + "' has " + count + " entries; at most " + max + " are allowed");
+        return Optional.empty();
     }
 
     /** Returns a hint about non-YAML syntax in an invalid key or value, or {@code fallback} if it has none. */

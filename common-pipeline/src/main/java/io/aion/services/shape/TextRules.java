@@ -20,14 +20,10 @@ public final class TextRules {
     private static final String NAME_DESCRIPTION =
             "made of letters, digits, '-', '_' and '.' with a letter or digit at both ends";
 
-    public static final TextRule SERVICE_NAME = TextRule.of(
-                    NAME_REGEX, MAX_SERVICE_NAME_LENGTH, "a name " + NAME_DESCRIPTION, "load-watch")
-            .withReason(TextRules::explainInvalidName);
-    public static final TextRule DEVICE_NAME = TextRule.of(NAME_REGEX, 128, "a name " + NAME_DESCRIPTION, "device-002")
-            .withReason(TextRules::explainInvalidName);
+    public static final TextRule SERVICE_NAME = name(MAX_SERVICE_NAME_LENGTH, "load-watch");
+    public static final TextRule DEVICE_NAME = name(128, "device-002");
     /** The name of anything else, such as a port, a page or a topic. */
-    public static final TextRule OTHER_NAME =
-            TextRule.of(NAME_REGEX, 63, "a name " + NAME_DESCRIPTION, "http").withReason(TextRules::explainInvalidName);
+    public static final TextRule OTHER_NAME = name(63, "http");
 
     /**
      * A connection key, which becomes part of a RabbitMQ routing key of at most 255 bytes. {@code NameChecks} checks
@@ -96,8 +92,7 @@ public final class TextRules {
             "press-1");
 
     /** The name in a {@code ${value:name}} placeholder. */
-    public static final TextRule VALUE_NAME =
-            TextRule.of(NAME_REGEX, 63, "a name " + NAME_DESCRIPTION, "plc").withReason(TextRules::explainInvalidName);
+    public static final TextRule VALUE_NAME = name(63, "plc");
 
     public static final TextRule PUBLIC_KEY = TextRule.of("[A-Za-z0-9+/]+=*", 1_024, "a public key in Base64", "");
 
@@ -113,6 +108,11 @@ public final class TextRules {
             .withReason(Volumes::explainInvalid);
 
     private TextRules() {}
+
+    private static TextRule name(int maxLength, String example) {
+        return TextRule.of(NAME_REGEX, maxLength, "a name " + NAME_DESCRIPTION, example)
+                .withReason(TextRules::explainInvalidName);
+    }
 
     private static String explainInvalidName(String text) {
         if (text.isEmpty()) {

@@ -51,7 +51,7 @@ public final class UnknownKeyReporter {
         if (isTypo || wouldStopAll) {
             faults.error(
                     entry.position(),
-                    "unknown key '" + name + "' in " + group.title(),
+                    unknownKey(entry, group),
                     ScalarReader.didYouMean(synonymMatch.or(() -> nearestKey).orElseThrow()));
             return;
         }
@@ -60,8 +60,7 @@ public final class UnknownKeyReporter {
             // This stays a warning for a file that an earlier release has accepted.
             faults.errorIfNew(
                     entry.position(),
-                    "unknown key '" + ShapeReader.truncate(name) + "' in " + group.title()
-                            + "; if AION ignored it, kanban would not be routed as intended",
+                    unknownKey(entry, group) + "; if AION ignored it, kanban would not be routed as intended",
                     synonymMatch.map(ScalarReader::didYouMean).orElse(advice.get()));
             return;
         }
@@ -70,7 +69,7 @@ public final class UnknownKeyReporter {
                 .map(ScalarReader::didYouMean)
                 .or(() -> group.hints().placementHint(name, entry.value() instanceof MappingNode, group))
                 .orElse("");
-        faults.warning(entry.position(), noEffectMessage(name, group), hint);
+        faults.warning(entry.position(), noEffectMessage(entry, group), hint);
     }
 
     /** Reports an unknown key as an error. Use this for a strict group, in which ignoring any key would be harmful. */
@@ -79,7 +78,7 @@ public final class UnknownKeyReporter {
         Optional<String> suggestion = findBySynonym(entry, group).or(() -> Spelling.nearest(entry.key(), names));
         faults.error(
                 entry.position(),
-                "unknown key '" + ShapeReader.truncate(entry.key()) + "' in " + group.title(),
+                unknownKey(entry, group),
                 ShapeReader.hint(
                         entry.key(),
                         suggestion
@@ -106,17 +105,18 @@ public final class UnknownKeyReporter {
         boolean resemblesKnownKey = !syntax.isComment()
                 && group.keys().stream().anyMatch(key -> Spelling.isTypoOf(correctedKey, key.name()));
         if (resemblesKnownKey || Lookalikes.findOuterBlank(name).isPresent()) {
-            faults.error(
-                    entry.position(),
-                    "unknown key '" + ShapeReader.truncate(name) + "' in " + group.title(),
-                    syntax.hint());
+            faults.error(entry.position(), unknownKey(entry, group), syntax.hint());
         } else {
-            faults.warning(entry.position(), noEffectMessage(name, group), syntax.hint());
+            faults.warning(entry.position(), noEffectMessage(entry, group), syntax.hint());
         }
     }
 
-    private static String noEffectMessage(String name, Group group) {
-        return "unknown key '" + ShapeReader.truncate(name) + "' in " + group.title() + "; it has no effect";
+    private static String noEffectMessage(Entry entry, Group group) {
+        return unknownKey(entry, group) + "; it has no effect";
+    }
+
+    private static String unknownKey(Entry entry, Group group) {
+        return "unknown key '" + ShapeReader.truncate(entry.key()) + "' in " + group.title();
     }
 
     /**

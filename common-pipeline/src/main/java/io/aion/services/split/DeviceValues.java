@@ -70,8 +70,7 @@ public final class DeviceValues {
     static Set<FilePosition> referencePositions(Node root) {
         // Substituting without any values leaves every reference unresolved, which records its position.
         DeviceValues withoutValues = new DeviceValues(YamlNodes.emptyMapping(root), "", new Faults(""));
-        YamlNodes.find(root, "microservices")
-                .ifPresent(services -> YamlNodes.entries(services).values().forEach(withoutValues::substituteAll));
+        YamlNodes.entries(root, "microservices").values().forEach(withoutValues::substituteAll);
         return withoutValues.unresolvedPositions;
     }
 

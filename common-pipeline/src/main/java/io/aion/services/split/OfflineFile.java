@@ -6,7 +6,6 @@ import io.aion.services.shape.TextRules;
 import io.aion.services.yaml.YamlNodes;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -55,7 +54,7 @@ public record OfflineFile(SplitFile splitFile, SortedSet<String> targetNodes, So
         List<Worker> workers = new ArrayList<>();
         YamlNodes.parseRoot(content).ifPresent(root -> {
             String ownName = YamlNodes.textAt(root, "deviceName");
-            for (Node service : entries(root, "microservices").values()) {
+            for (Node service : YamlNodes.entries(root, "microservices").values()) {
                 targetNodes.add(YamlNodes.textAt(service, Placement.TARGET_NODE));
             }
             targetNodes.removeIf(node -> node.isEmpty() || node.equals(ownName));
@@ -70,7 +69,7 @@ public record OfflineFile(SplitFile splitFile, SortedSet<String> targetNodes, So
             Worker.MasterAddress master =
                     new Worker.MasterAddress(ownName.isEmpty() ? "master" : ownName, "localhost", 1);
             Set<String> devices = new TreeSet<>(knownWorkers);
-            devices.addAll(entries(root, "devices").keySet());
+            devices.addAll(YamlNodes.entries(root, "devices").keySet());
             targetNodes.stream()
                     .flatMap(node -> workerNames(node, devices).stream())
                     .filter(name -> TextRules.DEVICE_NAME.problem(name).isEmpty())
@@ -91,9 +90,5 @@ public record OfflineFile(SplitFile splitFile, SortedSet<String> targetNodes, So
                         .toList()
                 : List.of();
         return matches.isEmpty() ? List.of(node.replace('*', '1')) : matches;
-    }
-
-    private static Map<String, Node> entries(Node root, String key) {
-        return YamlNodes.find(root, key).map(YamlNodes::entries).orElse(Map.of());
     }
 }

@@ -47,7 +47,7 @@ public final class Placement {
      */
     Placement(Node root, Collection<Worker> knownWorkers) {
         masterName = YamlNodes.textAt(root, "deviceName");
-        services = YamlNodes.find(root, "microservices").map(YamlNodes::entries).orElse(Map.of());
+        services = YamlNodes.entries(root, "microservices");
         knownWorkers.stream().filter(worker -> !worker.removed()).forEach(worker -> workers.put(worker.name(), worker));
         // Keep a removed worker that the file still names. Otherwise its name would mean a cluster node, and the kanban
         // for that worker would be lost.
@@ -149,7 +149,7 @@ public final class Placement {
         return services.values().stream()
                 .<String>mapMulti((service, sink) -> {
                     sink.accept(targetNodeOf(service));
-                    YamlNodes.find(service, "nextService").map(YamlNodes::entries).orElse(Map.of()).values().stream()
+                    YamlNodes.entries(service, "nextService").values().stream()
                             .flatMap(entry -> YamlNodes.items(entry).stream())
                             .forEach(next -> sink.accept(YamlNodes.textAt(next, "device")));
                 })

@@ -10,7 +10,6 @@ import io.aion.services.yaml.Scalars;
 import io.aion.services.yaml.YamlNodes;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -68,10 +67,8 @@ public final class ServiceImages {
 
     /** Returns whether the microservice is a rule, which runs inside AION and needs no image. */
     private static boolean isRule(Node service) {
-        return YamlNodes.find(service, "readyMade")
-                .filter(node -> YamlNodes.entries(node).keySet().stream()
-                        .anyMatch(kind -> ReadyMadeCatalog.hasTrait(kind, Trait.RULE)))
-                .isPresent();
+        return YamlNodes.entries(service, "readyMade").keySet().stream()
+                .anyMatch(kind -> ReadyMadeCatalog.hasTrait(kind, Trait.RULE));
     }
 
     /**
@@ -79,10 +76,7 @@ public final class ServiceImages {
      * each device, and once without a device (the empty name).
      */
     private static List<String> tags(Node root, Node service) {
-        Optional<Node> devices = YamlNodes.find(root, "devices");
-        return Stream.concat(
-                        Stream.of(""),
-                        devices.stream().flatMap(section -> YamlNodes.entries(section).keySet().stream()))
+        return Stream.concat(Stream.of(""), YamlNodes.entries(root, "devices").keySet().stream())
                 .map(device ->
                         YamlNodes.textAt(new DeviceValues(root, device, new Faults("")).substituteAll(service), "tag"))
                 .map(tag -> tag.isEmpty() ? "latest" : tag)

@@ -3,6 +3,7 @@ package io.aion.services.yaml;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.NodeTuple;
@@ -32,15 +33,8 @@ final class NodeEquality {
     }
 
     private static boolean equalLists(List<Node> left, List<Node> right) {
-        if (left.size() != right.size()) {
-            return false;
-        }
-        for (int i = 0; i < left.size(); i++) {
-            if (!equal(left.get(i), right.get(i))) {
-                return false;
-            }
-        }
-        return true;
+        return left.size() == right.size()
+                && IntStream.range(0, left.size()).allMatch(i -> equal(left.get(i), right.get(i)));
     }
 
     private static boolean equalMappings(List<NodeTuple> left, List<NodeTuple> right) {

@@ -79,10 +79,11 @@ public final class YamlNodes {
         }
     }
 
-    /** Returns the values of a mapping by key, in order. */
-    public static Map<String, Node> entries(Node node) {
+    /** Returns the values of the mapping at a path by key, in order. The result is empty if there is no mapping. */
+    public static Map<String, Node> entries(Node node, String... path) {
         Map<String, Node> entries = new LinkedHashMap<>();
-        tuples(node).forEach(tuple -> entries.put(key(tuple), tuple.getValueNode()));
+        find(node, path)
+                .ifPresent(mapping -> tuples(mapping).forEach(tuple -> entries.put(key(tuple), tuple.getValueNode())));
         return entries;
     }
 
