@@ -84,10 +84,9 @@ public final class LimitsFile extends ListFile {
 
     /** Returns the path in a microservice's {@code limits}, relative to the folder of {@code services.yml}. */
     public static Optional<String> configuredPath(Microservice service) {
-        return service.readyMade()
-                .filter(_ -> service.isRule())
-                .map(rule -> rule.settings().get("limits"))
-                .map(Object::toString);
+        return service.isRule() && service.hasSetting("limits")
+                ? Optional.of(service.setting("limits"))
+                : Optional.empty();
     }
 
     /** Parses the content of a limits file that has built-in headers. */

@@ -1,7 +1,5 @@
 package io.aion.services;
 
-import static io.aion.services.OriginSettings.hasSetting;
-
 import io.aion.catalog.Trait;
 import io.aion.rules.ArrivalOrder;
 import java.util.List;
@@ -19,7 +17,7 @@ final class ArrivalOrderAnalysis {
 
     static ArrivalOrder analyze(SourceGraph graph, Microservice rule) {
         // Only alarms use the result. If the setting 'time' is present, the field that it names defines the order.
-        if (!rule.has(Trait.RAISES_ALARMS) || hasSetting(rule, "time")) {
+        if (!rule.has(Trait.RAISES_ALARMS) || rule.hasSetting("time")) {
             return ArrivalOrder.BY_TIME;
         }
         ArrivalOrder order = ArrivalOrder.BY_TIME;
@@ -27,7 +25,7 @@ final class ArrivalOrderAnalysis {
         for (Microservice service : graph.upstream(rule, node -> !node.isWindow())) {
             // With 'keep', a rule adds fields from earlier kanban to each output. The output that arrives last
             // therefore has the newest state, whatever its time.
-            if (service.isRule() && hasSetting(service, "keep")) {
+            if (service.isRule() && service.hasSetting("keep")) {
                 return ArrivalOrder.JOINED;
             }
             List<Microservice> senders = service.has(Trait.SOURCE) ? List.of() : graph.senders(service);

@@ -1,6 +1,5 @@
 package io.aion.services;
 
-import static io.aion.services.OriginSettings.fieldsReadBy;
 import static io.aion.services.OriginSettings.hasCondition;
 import static io.aion.services.OriginSettings.hasLimits;
 import static io.aion.services.OriginSettings.objectSetting;
@@ -137,13 +136,7 @@ record BadValueWarnings(SourceGraph graph, Function<Microservice, Collection<Str
     /** Returns the field of a path, and the fields from which these rules compute it. */
     private static Set<String> inputsOf(String path, List<Microservice> rules) {
         Set<String> inputs = new HashSet<>(Set.of(PartialReadings.rootField(path)));
-        for (Microservice rule : rules) {
-            List.copyOf(objectSetting(rule, "set").entrySet()).reversed().forEach(entry -> {
-                if (inputs.contains(PartialReadings.rootField(entry.getKey().toString()))) {
-                    inputs.addAll(fieldsReadBy(entry.getValue().toString()));
-                }
-            });
-        }
+        rules.forEach(rule -> OriginSettings.addInputs(rule, inputs));
         return inputs;
     }
 

@@ -1,13 +1,10 @@
 package io.aion.services;
 
-import static io.aion.services.OriginSettings.fieldsReadBy;
-import static io.aion.services.OriginSettings.isKind;
 import static io.aion.services.OriginSettings.objectSetting;
 
 import io.aion.rules.PartialReadings;
 import io.aion.rules.RuleSources;
 import io.aion.rules.TopicLevel;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -60,18 +57,9 @@ record CounterOwners(SourceGraph graph) {
 
     private Optional<String> ownerOf(String field, Microservice sender) {
         Set<String> inputs = new HashSet<>(Set.of(PartialReadings.rootField(field)));
-        List<Microservice> path = new ArrayList<>(List.of(sender));
-        path.addAll(graph.isOrigin(sender) ? List.of() : graph.upstream(sender, _ -> true));
-        for (Microservice node : path) {
-            Set<String> computed = new HashSet<>();
-            List.copyOf(objectSetting(node, "set").entrySet()).reversed().forEach(entry -> {
-                String name = PartialReadings.rootField(entry.getKey().toString());
-                if (inputs.contains(name)) {
-                    computed.add(name);
-                    inputs.addAll(fieldsReadBy(entry.getValue().toString()));
-                }
-            });
-            if (isKind(node, "track") && namesIn(node, "lines").anyMatch(inputs::contains)) {
+        for (Microservice node : graph.pathTo(sender.name())) {
+            Set<String> computed = OriginSettings.addInputs(node, inputs);
+            if (node.isKind("track") && namesIn(node, "lines").anyMatch(inputs::contains)) {
                 return Optional.of(RuleSources.EACH_CAMERA);
             }
             if (sharesKeptFields(node)

@@ -32,7 +32,7 @@ public record DetectorUse(ServicesFile file) {
     public List<Microservice> connectorsBefore(Microservice rule, String kind) {
         return new SourceGraph(file)
                 .upstream(rule, node -> node.readyMade().isPresent()).stream()
-                        .filter(node -> OriginSettings.isKind(node, kind))
+                        .filter(node -> node.isKind(kind))
                         .toList();
     }
 
@@ -44,8 +44,7 @@ public record DetectorUse(ServicesFile file) {
     public Map<String, List<?>> forModel(Microservice model) {
         List<Map<Object, Object>> tracks = new ArrayList<>();
         for (Microservice rule : file.microservices().values()) {
-            if (OriginSettings.isKind(rule, "track")
-                    && connectorsBefore(rule, "model").contains(model)) {
+            if (rule.isKind("track") && connectorsBefore(rule, "model").contains(model)) {
                 tracks.add(new LinkedHashMap<>(OriginSettings.objectSetting(rule, "zones")));
                 tracks.getLast().putAll(OriginSettings.objectSetting(rule, "lines"));
             }
@@ -69,19 +68,14 @@ public record DetectorUse(ServicesFile file) {
         List<WantedLabel> wanted = new ArrayList<>();
         for (Microservice rule : file.microservices().values()) {
             if (rule.isRule() && getsBoxesOnlyFrom(rule, model)) {
-                rule.readyMade()
-                        .orElseThrow()
-                        .scalarValues()
-                        .forEach((path, text) -> wanted.addAll(labelsIn(rule, path, text)));
+                rule.scalarSettings().forEach((path, text) -> wanted.addAll(labelsIn(rule, path, text)));
             }
         }
         return wanted;
     }
 
     private Stream<WantedLabel> acceptedBy(String rule) {
-        ReadyMade readyMade =
-                file.microservice(rule).flatMap(Microservice::readyMade).orElseThrow();
-        return readyMade.scalarValues().entrySet().stream()
+        return file.microservice(rule).orElseThrow().scalarSettings().entrySet().stream()
                 .flatMap(setting -> OriginSettings.syntaxOf(setting.getValue()).stream()
                         .flatMap(root -> SyntaxTree.subtree(root).stream())
                         .filter(node -> SyntaxTree.operator(node).matches("=|in")
@@ -108,14 +102,14 @@ public record DetectorUse(ServicesFile file) {
         return senders.contains(model)
                 && senders.stream()
                         .allMatch(node -> node.isRule()
-                                ? !(OriginSettings.settings(node).get("set") instanceof Map<?, ?> fields
+                                ? !(node.settings().get("set") instanceof Map<?, ?> fields
                                         && fields.keySet().toString().contains("boxes"))
                                 : Stream.of("file", "folder", "name")
                                         .allMatch(key -> node.setting(key).equals(model.setting(key))));
     }
 
     private static List<WantedLabel> labelsIn(Microservice rule, String path, String text) {
-        if (OriginSettings.isKind(rule, "track")) {
+        if (rule.isKind("track")) {
             return path.startsWith("label") ? List.of(new WantedLabel(rule.name(), "label", text, true)) : List.of();
         }
         if (!text.contains("boxes") || path.equals("text")) {

@@ -4,7 +4,6 @@ import static io.aion.rules.LimitTable.MACHINE_FIELD;
 import static io.aion.services.OriginSettings.hasCondition;
 import static io.aion.services.OriginSettings.hasLimits;
 import static io.aion.services.OriginSettings.isCombined;
-import static io.aion.services.OriginSettings.isKind;
 import static io.aion.services.OriginSettings.objectSetting;
 
 import io.aion.catalog.Trait;
@@ -39,15 +38,11 @@ final class Feeds {
     List<Feed> into(Microservice service) {
         List<Feed> feeds = new ArrayList<>();
         for (Microservice sender : graph.senders(service)) {
-            sender.nextService().forEach((key, targets) -> {
-                if (targets.stream().anyMatch(next -> next.name().equals(service.name()))) {
-                    List<Feed> outputs = outOf(sender);
-                    boolean isRouted =
-                            areSeveral(outputs) && selectsOrigin(sender.isRule() ? sender.setting("key") : "");
-                    feeds.addAll(
-                            isRouted ? single(sender, key, outputs.getFirst().kind(), Map.of()) : outputs);
-                }
-            });
+            for (String key : sender.keysTo(service)) {
+                List<Feed> outputs = outOf(sender);
+                boolean isRouted = areSeveral(outputs) && selectsOrigin(sender.isRule() ? sender.setting("key") : "");
+                feeds.addAll(isRouted ? single(sender, key, outputs.getFirst().kind(), Map.of()) : outputs);
+            }
         }
         return feeds.stream().distinct().toList();
     }
@@ -57,7 +52,7 @@ final class Feeds {
         if (outputsByName.putIfAbsent(node.name(), List.of()) == null) {
             List<Feed> inputs = node.has(Trait.SOURCE) ? List.of() : into(node);
             // A triggered camera is an origin too. A schedule is not: it only gives the time.
-            boolean begins = inputs.isEmpty() ? !node.isRule() : isKind(node, "camera") && !areSeveral(inputs);
+            boolean begins = inputs.isEmpty() ? !node.isRule() : node.isKind("camera") && !areSeveral(inputs);
             outputsByName.put(
                     node.name(),
                     begins
@@ -75,7 +70,7 @@ final class Feeds {
         List<Feed> feeds = new ArrayList<>();
         // Two machines are enough for "several". Only units can differ in their tags.
         OriginSettings.tagsByMachine(source)
-                .limit(OriginSettings.hasSetting(source, "units") ? Long.MAX_VALUE : 2)
+                .limit(source.hasSetting("units") ? Long.MAX_VALUE : 2)
                 .forEach(tags ->
                         feeds.add(new Feed(source, "#" + feeds.size(), Kind.MACHINE, tags.keySet(), Map.of(), true)));
         OriginSettings.topicFilters(source).forEach(levels -> feeds.add(ofTopics(source, levels)));

@@ -5,6 +5,7 @@ import io.aion.rules.Rule;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -134,7 +135,12 @@ public record Microservice(
 
     /** Returns whether it is a {@code window} rule. */
     public boolean isWindow() {
-        return readyMade.filter(builtIn -> builtIn.name().equals("window")).isPresent();
+        return isKind("window");
+    }
+
+    /** Returns whether it is the built-in connector or rule with the given name. */
+    public boolean isKind(String kind) {
+        return readyMade.isPresent() && readyMade.get().name().equals(kind);
     }
 
     /**
@@ -154,10 +160,30 @@ public record Microservice(
 
     /** Returns a setting of its ready-made as a string, or an empty string if the setting is absent. */
     public String setting(String key) {
-        return readyMade
-                .map(builtIn -> builtIn.settings().get(key))
-                .map(Object::toString)
-                .orElse("");
+        return Objects.toString(settings().get(key), "");
+    }
+
+    /** Returns the settings of its ready-made, or an empty map if it has none. */
+    public Map<String, Object> settings() {
+        return readyMade.map(ReadyMade::settings).orElse(Map.of());
+    }
+
+    /** Returns whether its ready-made has the setting, even with an empty value. */
+    public boolean hasSetting(String key) {
+        return settings().containsKey(key);
+    }
+
+    /** Returns the {@linkplain ReadyMade#scalarValues scalar settings} of its ready-made by their dotted paths. */
+    public Map<String, String> scalarSettings() {
+        return readyMade.map(ReadyMade::scalarValues).orElse(Map.of());
+    }
+
+    /** Returns the connection keys whose {@code nextService} entry lists the receiver. */
+    public List<String> keysTo(Microservice receiver) {
+        return nextService.keySet().stream()
+                .filter(key -> nextService.getOrDefault(key, List.of()).stream()
+                        .anyMatch(next -> next.name().equals(receiver.name)))
+                .toList();
     }
 
     /**
@@ -165,8 +191,7 @@ public record Microservice(
      * rule, its settings.
      */
     public Stream<String> expandableTexts() {
-        Stream<String> settings =
-                readyMade.filter(_ -> !isRule()).stream().flatMap(builtIn -> builtIn.scalarValues().values().stream());
+        Stream<String> settings = isRule() ? Stream.empty() : scalarSettings().values().stream();
         return Stream.concat(Stream.concat(command.stream(), env.values().stream()), settings);
     }
 

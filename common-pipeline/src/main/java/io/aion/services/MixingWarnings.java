@@ -5,7 +5,6 @@ import static io.aion.services.OriginSettings.hasCondition;
 import static io.aion.services.OriginSettings.hasLimits;
 import static io.aion.services.OriginSettings.isCombined;
 import static io.aion.services.OriginSettings.mayShareTags;
-import static io.aion.services.OriginSettings.settings;
 import static io.aion.services.OriginSettings.statefulFields;
 
 import io.aion.catalog.Trait;
@@ -157,7 +156,7 @@ record MixingWarnings(SourceGraph graph, Microservice rule, InheritedGroups inhe
                 .map(feed -> "'" + feed.source().name() + "'")
                 .distinct()
                 .collect(Collectors.joining(" and "));
-        return feeds.stream().allMatch(feed -> OriginSettings.isKind(feed.source(), "mqtt"))
+        return feeds.stream().allMatch(feed -> feed.source().isKind("mqtt"))
                 ? Mix.TOPICS
                 : new Mix("the kanban of " + names, "");
     }
@@ -208,7 +207,7 @@ record MixingWarnings(SourceGraph graph, Microservice rule, InheritedGroups inhe
             return Optional.of(toWarning(Mix.MACHINES));
         }
         // Only the file can say whether a counter moves with the value of 'by', as that of a tool does.
-        if (!OriginSettings.hasSetting(rule, "combine")
+        if (!rule.hasSetting("combine")
                 && new CounterOwners(graph).hasMachineCounter(rule)
                 && mayShareTags(sources)
                 && Stream.concat(
@@ -241,8 +240,8 @@ record MixingWarnings(SourceGraph graph, Microservice rule, InheritedGroups inhe
                 .flatMap(fields -> fields.map(PartialReadings::rootField))
                 .toList();
         return graph.upstream(rule, node -> !node.isWindow()).stream()
-                .filter(node ->
-                        settings(node).get("drop") instanceof List<?> dropped && !Collections.disjoint(dropped, needed))
+                .filter(node -> node.settings().get("drop") instanceof List<?> dropped
+                        && !Collections.disjoint(dropped, needed))
                 .findFirst()
                 .map(node -> mixes(
                         "kanban of several sources, because '" + node.name() + "' drops the fields that identify them",

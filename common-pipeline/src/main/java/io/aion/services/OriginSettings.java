@@ -26,33 +26,25 @@ final class OriginSettings {
 
     private OriginSettings() {}
 
-    static Map<String, Object> settings(Microservice service) {
-        return service.readyMade().map(ReadyMade::settings).orElse(Map.of());
-    }
-
-    static boolean hasSetting(Microservice service, String key) {
-        return settings(service).containsKey(key);
-    }
-
     static Map<?, ?> objectSetting(Microservice service, String key) {
-        return settings(service).get(key) instanceof Map<?, ?> map ? map : Map.of();
+        return service.settings().get(key) instanceof Map<?, ?> map ? map : Map.of();
     }
 
     /** Returns the names in a setting that is either a map, or the path of a CSV list that {@code inFile} reads. */
     static List<String> namesIn(
             Microservice reader, String key, Function<Microservice, ? extends Collection<String>> inFile) {
-        return settings(reader).get(key) instanceof Map<?, ?> inline
+        return reader.settings().get(key) instanceof Map<?, ?> inline
                 ? inline.keySet().stream().map(Object::toString).toList()
                 : List.copyOf(inFile.apply(reader));
     }
 
     /** Returns the names in a reader's {@code machines}, or else the reader's own name. */
     static List<String> machineNames(Microservice reader, Function<Microservice, ? extends Collection<String>> inFile) {
-        return hasSetting(reader, "machines") ? namesIn(reader, "machines", inFile) : List.of(reader.name());
+        return reader.hasSetting("machines") ? namesIn(reader, "machines", inFile) : List.of(reader.name());
     }
 
     static boolean readsSeveralMachines(Microservice service) {
-        return hasSetting(service, "machines") || hasSetting(service, "units");
+        return service.hasSetting("machines") || service.hasSetting("units");
     }
 
     static boolean isCombined(Microservice service) {
@@ -69,14 +61,14 @@ final class OriginSettings {
 
     /** Returns the levels of each topic filter of an MQTT source. */
     static Stream<List<String>> topicFilters(Microservice source) {
-        return isKind(source, "mqtt") && settings(source).get("subscribe") instanceof List<?> filters
+        return source.isKind("mqtt") && source.settings().get("subscribe") instanceof List<?> filters
                 ? filters.stream().map(filter -> List.of(filter.toString().split("/", -1)))
                 : Stream.of();
     }
 
     static int countCameras(List<Microservice> services) {
         return services.stream()
-                .filter(node -> isKind(node, "camera"))
+                .filter(node -> node.isKind("camera"))
                 .mapToInt(Microservice::scale)
                 .sum();
     }
@@ -93,13 +85,6 @@ final class OriginSettings {
                                 tags.isEmpty() || !tags.keySet().stream().allMatch(seenTags::add));
     }
 
-    /** Returns whether the service is the built-in connector or rule with the given name. */
-    static boolean isKind(Microservice service, String kind) {
-        return service.readyMade()
-                .filter(readyMade -> readyMade.name().equals(kind))
-                .isPresent();
-    }
-
     /** Returns the top-level fields that an expression reads, or an empty list if it is empty or invalid. */
     static List<String> fieldsReadBy(String expression) {
         try {
@@ -111,6 +96,22 @@ final class OriginSettings {
         } catch (RuntimeException | StackOverflowError e) {
             return List.of(); // The rule's own validation reports this error.
         }
+    }
+
+    /**
+     * Adds the fields from which a rule's {@code set} computes the given top-level fields, directly or through an
+     * earlier entry. Returns those of the resulting fields that the rule computes.
+     */
+    static Set<String> addInputs(Microservice rule, Set<String> fields) {
+        Set<String> computed = new HashSet<>();
+        List.copyOf(objectSetting(rule, "set").entrySet()).reversed().forEach(entry -> {
+            String name = PartialReadings.rootField(entry.getKey().toString());
+            if (fields.contains(name)) {
+                computed.add(name);
+                fields.addAll(fieldsReadBy(entry.getValue().toString()));
+            }
+        });
+        return computed;
     }
 
     /** Returns the root of an expression's syntax tree, or nothing if the text is empty or invalid. */
@@ -156,7 +157,7 @@ final class OriginSettings {
      * separate file, and so are unknown here. A file of machines counts as two machines, meaning "several".
      */
     static Stream<Map<?, ?>> tagsByMachine(Microservice connector) {
-        Map<String, Object> settings = settings(connector);
+        Map<String, Object> settings = connector.settings();
         Map<?, ?> commonTags = objectSetting(connector, "read");
         if (settings.get("units") instanceof List<?> units) {
             return units.stream()

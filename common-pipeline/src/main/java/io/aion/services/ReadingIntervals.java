@@ -1,13 +1,8 @@
 package io.aion.services;
 
-import static io.aion.services.OriginSettings.hasSetting;
-import static io.aion.services.OriginSettings.isKind;
-import static io.aion.services.OriginSettings.settings;
-
 import io.aion.catalog.Trait;
 import io.aion.kanban.Kanban;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 
 /** Finds out how often a route carries the readings of a polled machine, or the frames of a camera. */
@@ -27,21 +22,20 @@ record ReadingIntervals(SourceGraph graph) {
      * @param isSplit whether a later rule has {@code split}, which sends nothing for a frame without boxes
      */
     private long longestInterval(Microservice sender, Microservice receiver, boolean isSplit, Set<String> visited) {
-        boolean isDefaultRoute = sender.nextService().getOrDefault(Kanban.DEFAULT_KEY, List.of()).stream()
-                .anyMatch(next -> next.name().equals(receiver.name()));
+        boolean isDefaultRoute = sender.keysTo(receiver).contains(Kanban.DEFAULT_KEY);
         if (sender.has(Trait.REACHES_MACHINE)
-                && !(isDefaultRoute && (hasSetting(sender, "read") || hasSetting(sender, "units")))) {
+                && !(isDefaultRoute && (sender.hasSetting("read") || sender.hasSetting("units")))) {
             return 0;
         }
-        long own = isKind(sender, "camera") && !isSplit && settings(sender).get("every") instanceof Number millis
+        long own = sender.isKind("camera") && !isSplit && sender.settings().get("every") instanceof Number millis
                 ? millis.longValue()
-                : isKind(sender, "model") ? 0 : SourceGraph.maxIntervalMillis(sender);
+                : sender.isKind("model") ? 0 : SourceGraph.maxIntervalMillis(sender);
         if (own < 0 || graph.isOrigin(sender)) {
             return own < 0 || sender.isRule() ? IRREGULAR : own;
         }
         long upstream = graph.senders(sender).stream()
                 .filter(node -> visited.add(node.name() + " " + sender.name()))
-                .mapToLong(node -> longestInterval(node, sender, isSplit || hasSetting(sender, "split"), visited))
+                .mapToLong(node -> longestInterval(node, sender, isSplit || sender.hasSetting("split"), visited))
                 .reduce(0, Math::max);
         return upstream == 0 ? 0 : Math.max(own, upstream);
     }

@@ -1,8 +1,6 @@
 package io.aion.services;
 
 import static io.aion.services.OriginSettings.fieldsReadBy;
-import static io.aion.services.OriginSettings.hasSetting;
-import static io.aion.services.OriginSettings.isKind;
 import static io.aion.services.OriginSettings.objectSetting;
 
 import io.aion.catalog.Trait;
@@ -71,7 +69,7 @@ final class SafeValueWarnings {
         Set<String> read = new TreeSet<>();
         Set<String> noTags = new HashSet<>(Set.of("machine", "window", "alarm"));
         for (Microservice rule :
-                services.stream().filter(node -> isKind(node, "compute")).toList()) {
+                services.stream().filter(node -> node.isKind("compute")).toList()) {
             Stream.concat(
                             objectSetting(rule, "set").values().stream(),
                             Stream.of(rule.setting("where"), rule.setting("key")))
@@ -89,7 +87,7 @@ final class SafeValueWarnings {
         for (Microservice reader : services) {
             // A tag list may have any field that no rule computes.
             OriginSettings.tagsByMachine(reader)
-                    .filter(_ -> hasSetting(reader, "read") || hasSetting(reader, "units"))
+                    .filter(_ -> reader.hasSetting("read") || reader.hasSetting("units"))
                     .distinct()
                     .flatMap(tags ->
                             read.stream().filter(tag -> tags.isEmpty() ? !noTags.contains(tag) : tags.containsKey(tag)))
@@ -105,26 +103,22 @@ final class SafeValueWarnings {
 
     /** @param decision the last {@code key} or {@code where} on the way that the null affects, if any */
     private void send(Microservice sender, Map<String, Affected> fields, @Nullable Affected decision) {
-        sender.nextService().entrySet().stream()
-                .filter(route -> sender.isRule() || !Set.of("offline", "online").contains(route.getKey()))
-                .flatMap(route -> route.getValue().stream())
-                .flatMap(next -> graph.file().microservice(next.name()).stream())
-                .toList() // Recursing inside the stream would overflow the stack in a long chain.
-                .forEach(receiver -> {
-                    if (!bringsNewEffect(receiver, fields, decision)) {
-                        return;
-                    }
-                    if (isKind(receiver, "compute")) {
-                        compute(receiver, new HashMap<>(fields), decision);
-                    } else if (receiver.isWindow()) {
-                        send(receiver, aggregate(receiver, fields), decision);
-                    } else if (receiver.has(Trait.RAISES_ALARMS)) {
-                        checkAlarm(receiver, fields, decision);
-                        send(receiver, fields, null);
-                    } else if (receiver.has(Trait.REACHES_MACHINE)) {
-                        checkWrites(receiver, fields, decision);
-                    }
-                });
+        Set<String> skippedKeys = sender.isRule() ? Set.of() : Set.of("offline", "online");
+        for (Microservice receiver : graph.file().receivers(sender, key -> !skippedKeys.contains(key))) {
+            if (!bringsNewEffect(receiver, fields, decision)) {
+                continue;
+            }
+            if (receiver.isKind("compute")) {
+                compute(receiver, new HashMap<>(fields), decision);
+            } else if (receiver.isWindow()) {
+                send(receiver, aggregate(receiver, fields), decision);
+            } else if (receiver.has(Trait.RAISES_ALARMS)) {
+                checkAlarm(receiver, fields, decision);
+                send(receiver, fields, null);
+            } else if (receiver.has(Trait.REACHES_MACHINE)) {
+                checkWrites(receiver, fields, decision);
+            }
+        }
     }
 
     /** Looks at each field alone, because branches that join again would multiply the combinations. */
@@ -153,7 +147,7 @@ final class SafeValueWarnings {
             fields.compute(field.toString(), (_, _) -> Effect.ANY.containsAll(result.effects()) ? null : result);
         });
         Affected key = evaluate(new Setting(rule, "key", rule.setting("key")), fields);
-        if (OriginSettings.settings(rule).get("drop") instanceof List<?> dropped) {
+        if (rule.settings().get("drop") instanceof List<?> dropped) {
             dropped.forEach(fields::remove);
         }
         if (!key.effects().equals(Set.of(Effect.BROKEN))) {
@@ -197,8 +191,8 @@ final class SafeValueWarnings {
 
     private void checkWrites(Microservice writer, Map<String, Affected> fields, @Nullable Affected decision) {
         Set<String> written = new TreeSet<>();
-        List<?> units = OriginSettings.settings(writer).get("units") instanceof List<?> list ? list : List.of();
-        Stream.concat(Stream.of(OriginSettings.settings(writer)), units.stream().map(unit -> (Map<?, ?>) unit))
+        List<?> units = writer.settings().get("units") instanceof List<?> list ? list : List.of();
+        Stream.concat(Stream.of(writer.settings()), units.stream().map(unit -> (Map<?, ?>) unit))
                 .forEach(unit -> {
                     if (unit.get("write") instanceof Map<?, ?> names) {
                         names.keySet().forEach(name -> written.add(name.toString()));

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -147,6 +148,18 @@ public record ServicesFile(
         return Optional.ofNullable(microservices.get(name));
     }
 
+    /**
+     * Returns the microservices of this file that a sender lists under the accepted connection keys. The result is not
+     * a stream, because recursing inside one would overflow the stack in a long chain.
+     */
+    public List<Microservice> receivers(Microservice sender, Predicate<String> acceptsKey) {
+        return sender.nextService().entrySet().stream()
+                .filter(route -> acceptsKey.test(route.getKey()))
+                .flatMap(route -> route.getValue().stream())
+                .flatMap(next -> microservice(next.name()).stream())
+                .toList();
+    }
+
     /** Returns the microservices that send directly to each name, in file order. */
     Map<String, List<Microservice>> sendersByName() {
         Map<String, List<Microservice>> senders = new HashMap<>();
@@ -172,10 +185,7 @@ public record ServicesFile(
 
     /** Returns the context that this file provides to one of its rules. */
     public RuleContext ruleContext(Microservice service, LimitTable limits) {
-        boolean triggersQuery = service.nextService().values().stream()
-                .flatMap(List::stream)
-                .flatMap(next -> microservice(next.name()).flatMap(Microservice::readyMade).stream())
-                .anyMatch(next -> next.settings().containsKey("query"));
+        boolean triggersQuery = receivers(service, _ -> true).stream().anyMatch(next -> next.hasSetting("query"));
         SourceGraph graph = new SourceGraph(this);
         return new RuleContext(
                 timeZone,
@@ -192,7 +202,7 @@ public record ServicesFile(
                 .flatMap(List::stream)
                 .anyMatch(next -> microservice(next.name())
                         .filter(_ -> next.device().isEmpty())
-                        .map(receiver -> OriginSettings.isKind(receiver, "compute")
+                        .map(receiver -> receiver.isKind("compute")
                                 || (!receiver.has(Trait.SOURCE)
                                         && visited.add(receiver.name())
                                         && mayFeedCompute(receiver, visited)))

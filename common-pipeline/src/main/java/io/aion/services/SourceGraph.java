@@ -1,14 +1,11 @@
 package io.aion.services;
 
 import static io.aion.services.OriginSettings.fieldsReadBy;
-import static io.aion.services.OriginSettings.hasSetting;
 import static io.aion.services.OriginSettings.isCombined;
-import static io.aion.services.OriginSettings.isKind;
 import static io.aion.services.OriginSettings.machineNames;
 import static io.aion.services.OriginSettings.mayShareTags;
 import static io.aion.services.OriginSettings.objectSetting;
 import static io.aion.services.OriginSettings.readsSeveralMachines;
-import static io.aion.services.OriginSettings.settings;
 
 import io.aion.catalog.Trait;
 import io.aion.rules.InvalidSettingsException;
@@ -108,18 +105,18 @@ public record SourceGraph(ServicesFile file, Map<String, List<Microservice>> sen
      */
     public List<String> expectedMachines(Microservice rule, Function<Microservice, List<String>> machinesInFile) {
         if (!hasManyOrigins(rule)
-                || !LimitTable.MACHINE_FIELD.equals(settings(rule).getOrDefault("by", LimitTable.MACHINE_FIELD))) {
+                || !LimitTable.MACHINE_FIELD.equals(rule.settings().getOrDefault("by", LimitTable.MACHINE_FIELD))) {
             return List.of();
         }
         List<String> names = new ArrayList<>();
         for (Microservice node : upstream(rule, service -> emitsRegularly(service) && !mergesOrigins(service))) {
-            if (settings(node).get("units") instanceof List<?> units) {
+            if (node.settings().get("units") instanceof List<?> units) {
                 units.stream()
                         .map(unit -> (Map<?, ?>) unit)
-                        .filter(unit -> unit.containsKey("read") || hasSetting(node, "read"))
+                        .filter(unit -> unit.containsKey("read") || node.hasSetting("read"))
                         .forEach(unit ->
                                 names.add(node.name() + "/" + unit.get(unit.containsKey("name") ? "name" : "unit")));
-            } else if (node.has(Trait.REACHES_MACHINE) && hasSetting(node, "read")) {
+            } else if (node.has(Trait.REACHES_MACHINE) && node.hasSetting("read")) {
                 names.addAll(machineNames(node, machinesInFile));
             }
         }
@@ -145,7 +142,7 @@ public record SourceGraph(ServicesFile file, Map<String, List<Microservice>> sen
     /** Returns the names of the {@code sparkplug} connectors that need to know when a connector's machine is gone. */
     public List<String> outageReaders(Microservice connector) {
         return file.microservices().values().stream()
-                .filter(node -> connector.has(Trait.REACHES_MACHINE) && isKind(node, "sparkplug"))
+                .filter(node -> connector.has(Trait.REACHES_MACHINE) && node.isKind("sparkplug"))
                 .filter(node -> upstream(node, sender -> !sender.isWindow()).contains(connector))
                 .map(Microservice::name)
                 .toList();
@@ -155,7 +152,7 @@ public record SourceGraph(ServicesFile file, Map<String, List<Microservice>> sen
     public List<String> filteringSenders(Microservice service) {
         return senders(service).stream()
                 .map(Microservice::name)
-                .filter(name -> isKind(service, "sparkplug")
+                .filter(name -> service.isKind("sparkplug")
                         && pathTo(name).stream().anyMatch(node -> !isOrigin(node) && !sendsEachChange(node)))
                 .toList();
     }
@@ -184,8 +181,7 @@ public record SourceGraph(ServicesFile file, Map<String, List<Microservice>> sen
      */
     public boolean feedsAlarm(Microservice service) {
         return file.microservices().values().stream()
-                .filter(node ->
-                        node.has(Trait.RAISES_ALARMS) && (hasSetting(node, "limits") || hasSetting(node, "for")))
+                .filter(node -> node.has(Trait.RAISES_ALARMS) && (node.hasSetting("limits") || node.hasSetting("for")))
                 .anyMatch(alarm -> upstream(alarm, Microservice::isRule).contains(service));
     }
 
@@ -205,7 +201,7 @@ public record SourceGraph(ServicesFile file, Map<String, List<Microservice>> sen
                 && upstreamServices.stream().noneMatch(this::mergesOrigins)
                 && upstreamServices.stream().allMatch(node -> isOrigin(node) || emitsRegularly(node))
                 && Stream.concat(Stream.of(sink), upstreamServices.stream())
-                        .flatMap(node -> settings(node).entrySet().stream())
+                        .flatMap(node -> node.settings().entrySet().stream())
                         .noneMatch(setting -> !setting.getKey().equals("by")
                                 && machineReference.matcher(setting.toString()).find());
     }
@@ -215,13 +211,13 @@ public record SourceGraph(ServicesFile file, Map<String, List<Microservice>> sen
      * other rule.
      */
     public RuleSources sourcesOf(Microservice rule) {
-        boolean holdsValues = rule.isWindow() || hasSetting(rule, "keep");
+        boolean holdsValues = rule.isWindow() || rule.hasSetting("keep");
         List<Microservice> origins = holdsValues || rule.has(Trait.RAISES_ALARMS) ? origins(rule) : List.of();
         Map<String, String> originBySender = new HashMap<>();
         Map<String, String> formerNames = new HashMap<>();
         Map<String, Long> maxGapMillisBySender = new HashMap<>();
         Map<String, Long> intervalBySender = new HashMap<>();
-        boolean hasLimits = hasSetting(rule, "limits");
+        boolean hasLimits = rule.hasSetting("limits");
         if (origins.isEmpty()) {
             return RuleSources.NONE;
         }
@@ -269,7 +265,7 @@ public record SourceGraph(ServicesFile file, Map<String, List<Microservice>> sen
      */
     public boolean hasManyOrigins(Microservice service) {
         return origins(service).stream()
-                        .mapToInt(node -> readsSeveralMachines(node) ? 2 : isKind(node, "camera") ? node.scale() : 1)
+                        .mapToInt(node -> readsSeveralMachines(node) ? 2 : node.isKind("camera") ? node.scale() : 1)
                         .sum()
                 > 1;
     }
@@ -291,7 +287,7 @@ public record SourceGraph(ServicesFile file, Map<String, List<Microservice>> sen
                         .forEach(field -> groupings.put(PartialReadings.rootField(field.toString()), by));
                 // A computed field, or an alarm's result, inherits the 'by' that all its input fields share.
                 Map<?, ?> computed =
-                        hasSetting(node, "when") ? Map.of("alarm", node.setting("when")) : objectSetting(node, "set");
+                        node.hasSetting("when") ? Map.of("alarm", node.setting("when")) : objectSetting(node, "set");
                 computed.forEach((field, expression) -> {
                     List<String> inputFields = fieldsReadBy(expression.toString());
                     if (groupings.keySet().containsAll(inputFields)
@@ -308,8 +304,8 @@ public record SourceGraph(ServicesFile file, Map<String, List<Microservice>> sen
             }
             // With 'silence' or 'combine', the alarm's result is grouped by the alarm's own 'by' instead.
             if (node.has(Trait.RAISES_ALARMS)
-                    && !hasSetting(node, "limits")
-                    && (hasSetting(node, "silence") || isCombined(node))) {
+                    && !node.hasSetting("limits")
+                    && (node.hasSetting("silence") || isCombined(node))) {
                 groupings.put("alarm", by);
             }
         }
@@ -346,7 +342,7 @@ public record SourceGraph(ServicesFile file, Map<String, List<Microservice>> sen
      * input, and -1 if the interval is unknown.
      */
     public static long maxIntervalMillis(Microservice service) {
-        Map<String, Object> settings = settings(service);
+        Map<String, Object> settings = service.settings();
         if (service.has(Trait.REACHES_MACHINE)) {
             // The fallbacks are the connectors' defaults. With 'onlyChanges', only a deadband guarantees periodic full
             // readings.
@@ -355,7 +351,7 @@ public record SourceGraph(ServicesFile file, Map<String, List<Microservice>> sen
                     1_000 * (settings.get("fullEvery") instanceof Number seconds ? seconds.longValue() : 60);
             return !Boolean.TRUE.equals(settings.get("onlyChanges"))
                     ? pollMillis
-                    : hasSetting(service, "deadband") ? pollMillis + fullReadingMillis : -1;
+                    : service.hasSetting("deadband") ? pollMillis + fullReadingMillis : -1;
         }
         try {
             return service.isWindow()
@@ -374,15 +370,15 @@ public record SourceGraph(ServicesFile file, Map<String, List<Microservice>> sen
         return service.isWindow()
                 || (service.isRule()
                         && service.has(Trait.HANDS_ON_EACH)
-                        && !hasSetting(service, "where")
-                        && !hasSetting(service, "key"));
+                        && !service.hasSetting("where")
+                        && !service.hasSetting("key"));
     }
 
     /** Returns whether a rule merges the values of several origins instead of grouping them by machine. */
     private boolean mergesOrigins(Microservice service) {
-        return (service.isWindow() || (service.isRule() && hasSetting(service, "keep")))
+        return (service.isWindow() || (service.isRule() && service.hasSetting("keep")))
                 && !List.<Object>of(LimitTable.MACHINE_FIELD, "machine.unit")
-                        .contains(settings(service).getOrDefault("by", ""))
+                        .contains(service.settings().getOrDefault("by", ""))
                 && hasManyOrigins(service);
     }
 }

@@ -11,7 +11,6 @@ import io.aion.rules.Metadata;
 import io.aion.rules.jsonata.SyntaxTree;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -49,11 +48,7 @@ record SplitElements(Set<String> paths) {
                                 .noneMatch(part -> SyntaxTree.operator(part).matches("[<>]=?")))
                 .isPresent();
         return file.microservices().values().stream().anyMatch(target -> {
-            List<String> keys = node.nextService().entrySet().stream()
-                    .filter(route ->
-                            route.getValue().stream().anyMatch(to -> to.name().equals(target.name())))
-                    .map(Map.Entry::getKey)
-                    .toList();
+            List<String> keys = node.keysTo(target);
             return (keys.contains("default") || keys.size() > (routesElements ? 1 : 0))
                     && next.mixIn(rule, groups, target, file, visited);
         });

@@ -113,9 +113,7 @@ final class BackupParts {
         ServicesFile file = new ServicesFileRevisions(device).fileInEffect();
         List<Path> databases = new ArrayList<>();
         for (Microservice service : file.microservices().values()) {
-            String url = service.readyMade()
-                    .map(config -> config.scalarValues().get("url"))
-                    .orElse("");
+            String url = service.scalarSettings().getOrDefault("url", "");
             for (int instanceNumber = 1; instanceNumber <= service.scale(); instanceNumber++) {
                 String expandedUrl =
                         VariableExpansion.expand(url, instanceVariables(device, file, service, instanceNumber));

@@ -5,6 +5,7 @@ import io.aion.services.Microservice;
 import io.aion.services.Microservice.Network;
 import io.aion.services.Microservice.Order;
 import io.aion.services.Microservice.Port;
+import io.aion.services.ReadyMade;
 import io.aion.services.Secrets;
 import io.aion.services.ShowItem;
 import io.aion.services.UserPage;
@@ -15,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
 
 /** Flattens a device, page or microservice to keys and values for comparison. Edges are compared separately. */
 final class SettingsFlattener {
@@ -98,11 +100,8 @@ final class SettingsFlattener {
     static Map<String, Value> of(Microservice service) {
         Map<String, Value> values = new LinkedHashMap<>();
         values.put("command", listValue(service.command()));
-        service.readyMade()
-                .ifPresent(readyMade -> readyMade
-                        .scalarValues()
-                        .forEach((path, value) ->
-                                values.put("readyMade." + readyMade.name() + "." + path, Value.of(path, value))));
+        String prefix = "readyMade." + service.readyMade().map(ReadyMade::name).orElse("") + ".";
+        service.scalarSettings().forEach((path, value) -> values.put(prefix + path, Value.of(path, value)));
         values.put("fromFolder", booleanValue(service.fromFolder()));
         values.put("startup", booleanValue(service.startup()));
         values.put("always", booleanValue(service.always()));
@@ -114,20 +113,12 @@ final class SettingsFlattener {
                 "interval",
                 numberValue(service.interval().map(java.time.Duration::toMillis).orElse(0L)));
         service.env().forEach((key, value) -> values.put("env." + key, Value.of(key, value)));
-        values.put(
-                "ports",
-                listValue(service.ports().stream()
-                        .map(SettingsFlattener::describePort)
-                        .toList()));
+        values.put("ports", listValue(service.ports(), SettingsFlattener::describePort));
         values.put("network", Value.of(service.network() == Network.NODE_PORT ? "NodePort" : "ClusterIP"));
         values.put("tag", Value.of(service.tag()));
         values.put("position", Value.of(service.position().folder()));
         values.put("directoryPath", Value.of(service.directoryPath()));
-        values.put(
-                "volumeMountPathList",
-                listValue(service.volumeMountPathList().stream()
-                        .map(Volumes::format)
-                        .toList()));
+        values.put("volumeMountPathList", listValue(service.volumeMountPathList(), Volumes::format));
         values.put("privileged", booleanValue(service.privileged()));
         values.put("serviceAccount", Value.of(service.serviceAccount()));
         values.put("withoutKanban", booleanValue(service.withoutKanban()));
@@ -138,11 +129,7 @@ final class SettingsFlattener {
         service.resources().limits().forEach((key, value) -> values.put("resources.limits." + key, Value.of(value)));
         values.put("runtimeClass", Value.of(service.runtimeClass()));
         values.put("gpu", numberValue(service.gpu()));
-        values.put(
-                "supplementalGroups",
-                listValue(service.supplementalGroups().stream()
-                        .map(String::valueOf)
-                        .toList()));
+        values.put("supplementalGroups", listValue(service.supplementalGroups(), String::valueOf));
         values.put("order", Value.of(service.order() == Order.STRICT ? "strict" : "normal"));
         values.put("fast", booleanValue(service.fast()));
         values.put("inMemory", booleanValue(service.inMemory()));
@@ -166,6 +153,10 @@ final class SettingsFlattener {
     private static Value listValue(List<String> entries) {
         return new Value(
                 String.join("\n", entries), Secrets.maskArguments(entries).toString());
+    }
+
+    private static <T> Value listValue(List<T> items, Function<T, String> format) {
+        return listValue(items.stream().map(format).toList());
     }
 
     private static Value booleanValue(boolean value) {

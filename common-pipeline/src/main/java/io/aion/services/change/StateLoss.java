@@ -66,8 +66,7 @@ public final class StateLoss {
                 && (settingDiffers(oldRule, newRule, "by")
                         || settingDiffers(oldRule, newRule, "time")
                         || Stream.of("when", "limits")
-                                .anyMatch(key -> settings(oldRule).containsKey(key)
-                                        != settings(newRule).containsKey(key)))) {
+                                .anyMatch(key -> oldRule.hasSetting(key) != newRule.hasSetting(key)))) {
             return warning(newRule.line(), newRule, "clears its " + stateDescription, UNRECOVERABLE_HINT);
         }
         List<String> droppedFields = keptFields(oldRule).stream()
@@ -101,17 +100,14 @@ public final class StateLoss {
     }
 
     private static List<String> keptFields(Microservice rule) {
-        return settings(rule).get("keep") instanceof Map<?, ?> keep
+        return rule.settings().get("keep") instanceof Map<?, ?> keep
                 ? keep.keySet().stream().map(Object::toString).toList()
                 : List.of();
     }
 
     private static boolean settingDiffers(Microservice oldRule, Microservice newRule, String setting) {
-        return !Objects.equals(settings(oldRule).get(setting), settings(newRule).get(setting));
-    }
-
-    private static Map<String, Object> settings(Microservice rule) {
-        return rule.readyMade().orElseThrow().settings();
+        return !Objects.equals(
+                oldRule.settings().get(setting), newRule.settings().get(setting));
     }
 
     private static Optional<Fault> warning(int line, Microservice rule, String loss, String hint) {

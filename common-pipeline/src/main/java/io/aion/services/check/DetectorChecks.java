@@ -8,7 +8,6 @@ import io.aion.services.Spelling;
 import io.aion.services.keys.ReadyMadeKeys;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Stream;
 
 /** Warns if a camera or a detector can't supply what the rules behind it need. */
 public final class DetectorChecks implements ServicesCheck {
@@ -32,8 +31,7 @@ public final class DetectorChecks implements ServicesCheck {
     private static void checkTrackInputs(ServicesDraft draft, Microservice rule, Faults faults) {
         DetectorUse use = new DetectorUse(draft.file());
         for (Microservice camera : use.connectorsBefore(rule, "camera")) {
-            if (camera.readyMade().orElseThrow().settings().get("every") instanceof Number millis
-                    && millis.longValue() > SLOWEST_FRAME_MILLIS) {
+            if (camera.settings().get("every") instanceof Number millis && millis.longValue() > SLOWEST_FRAME_MILLIS) {
                 faults.warning(
                         draft.positionOf(camera, "readyMade", "camera", "every"),
                         "'" + camera.name() + "' sends fewer than 2 frames a second, so '" + rule.name()
@@ -57,15 +55,8 @@ public final class DetectorChecks implements ServicesCheck {
             if (labels.stream()
                     .noneMatch(wanted.anyCase() ? wanted.label()::equalsIgnoreCase : wanted.label()::equals)) {
                 Microservice rule = draft.file().microservice(wanted.rule()).orElseThrow();
-                Stream<String> rulePath =
-                        Stream.of("readyMade", rule.readyMade().orElseThrow().name());
                 faults.warning(
-                        draft.positionOf(
-                                rule,
-                                Stream.concat(
-                                                rulePath,
-                                                Stream.of(wanted.setting().split("\\.", 2)))
-                                        .toArray()),
+                        draft.positionOfSetting(rule, List.of(wanted.setting().split("\\.", 2))),
                         "'" + rule.name() + "' looks for the label '" + wanted.label() + "', which the model of '"
                                 + model.name() + "' never gives",
                         Spelling.hint(wanted.label(), labels, "its labels are " + String.join(", ", labels)));

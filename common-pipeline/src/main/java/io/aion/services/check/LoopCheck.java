@@ -94,10 +94,7 @@ public final class LoopCheck implements ServicesCheck {
 
     /** Returns whether the microservice is built in, and passes on every kanban without a {@code where} filter. */
     private static boolean forwardsAll(Microservice service) {
-        return service.readyMade()
-                .filter(readyMade -> readyMade.has(Trait.HANDS_ON_EACH)
-                        && !readyMade.settings().containsKey("where"))
-                .isPresent();
+        return service.has(Trait.HANDS_ON_EACH) && !service.hasSetting("where");
     }
 
     private static String firstTarget(ServicesDraft draft, String name) {

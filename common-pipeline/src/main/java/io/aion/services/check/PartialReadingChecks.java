@@ -40,14 +40,11 @@ public final class PartialReadingChecks implements ServicesCheck {
             return; // An expression may be invalid, and analyzing it would throw.
         }
         for (Microservice connector : draft.file().microservices().values()) {
-            connector
-                    .readyMade()
-                    .filter(builtIn -> builtIn.has(Trait.REACHES_MACHINE))
-                    .filter(builtIn -> builtIn.settings().containsKey("deadband"))
-                    // Every reading has the field 'machine', which the connector adds itself.
-                    .ifPresent(builtIn -> new ReadingTracer(
-                                    draft, faults, connector.name(), builtIn.settings(), new HashSet<>())
-                            .visitReceivers(connector, Set.of("machine")));
+            if (connector.has(Trait.REACHES_MACHINE) && connector.hasSetting("deadband")) {
+                // Every reading has the field 'machine', which the connector adds itself.
+                new ReadingTracer(draft, faults, connector.name(), connector.settings(), new HashSet<>())
+                        .visitReceivers(connector, Set.of("machine"));
+            }
         }
     }
 
@@ -70,14 +67,11 @@ public final class PartialReadingChecks implements ServicesCheck {
          * @param presentFields the fields that every kanban of the sender has
          */
         void visitReceivers(Microservice sender, Set<String> presentFields) {
-            sender.nextService().entrySet().stream()
-                    .filter(route -> !route.getKey().equals("offline"))
-                    .flatMap(route -> route.getValue().stream())
-                    .flatMap(next -> draft.file().microservice(next.name()).stream())
-                    .toList() // Recursing inside the stream would overflow the stack in a long chain.
-                    .forEach(target -> target.readyMade()
-                            .filter(_ -> visited.add(List.of(target.name(), presentFields)))
-                            .ifPresent(builtIn -> visit(target, builtIn, presentFields)));
+            for (Microservice target : draft.file().receivers(sender, key -> !key.equals("offline"))) {
+                if (target.readyMade().isPresent() && visited.add(List.of(target.name(), presentFields))) {
+                    visit(target, target.readyMade().get(), presentFields);
+                }
+            }
         }
 
         private void visit(Microservice target, ReadyMade builtIn, Set<String> incomingFields) {
@@ -147,10 +141,7 @@ public final class PartialReadingChecks implements ServicesCheck {
                     : connectorSettings.containsKey("units") ? "by: machine.unit, " : "";
             String exampleRule = "compute: {" + bySetting + "keep: {" + tag + ": null}}";
             faults.warning(
-                    draft.positionOf(
-                            target,
-                            Stream.concat(Stream.of("readyMade", builtIn.name()), Stream.of(path.split("\\.", 2)))
-                                    .toArray()),
+                    draft.positionOfSetting(target, List.of(path.split("\\.", 2))),
                     "'" + path + "' of '" + target.name() + "' needs " + tag + ", which '" + connectorName
                             + "' omits while the value stays within its 'deadband'",
                     (builtIn.has(Trait.WRITES_ROWS) ? "use 'perTag', or " : "")

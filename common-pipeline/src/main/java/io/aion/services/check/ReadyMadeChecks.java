@@ -78,8 +78,7 @@ public final class ReadyMadeChecks implements ServicesCheck {
         if (connector.nextService().containsKey("offline") || !draft.isValid(connector, "nextService")) {
             return;
         }
-        connector.nextService().getOrDefault("default", List.of()).stream()
-                .flatMap(next -> draft.file().microservice(next.name()).stream())
+        draft.file().receivers(connector, "default"::equals).stream()
                 .filter(next -> switch (next.readyMade().map(ReadyMade::name).orElse("")) {
                     case "opcua-server" -> true;
                     case "sparkplug" -> !next.targetNode().equals(connector.targetNode());

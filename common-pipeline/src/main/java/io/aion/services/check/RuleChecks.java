@@ -19,7 +19,6 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /**
  * Validates rules, which are built-in microservices such as {@code alarm} and {@code window} that run inside AION. It
@@ -128,12 +127,8 @@ public final class RuleChecks implements ServicesCheck {
     /** Returns the position in the file of a problem within a rule's setting. */
     private static FilePosition position(
             ServicesDraft draft, Microservice service, InvalidSettingsException.Problem problem) {
-        ReadyMade builtIn = service.readyMade().orElseThrow();
-        FilePosition valuePosition = draft.positionOf(
-                service,
-                Stream.concat(Stream.of(READY_MADE_KEY, builtIn.name()), problem.path().stream())
-                        .toArray());
-        String text = builtIn.scalarValues().getOrDefault(String.join(".", problem.path()), "");
+        FilePosition valuePosition = draft.positionOfSetting(service, problem.path());
+        String text = service.scalarSettings().getOrDefault(String.join(".", problem.path()), "");
         // The column within a multi-line value is unknown.
         return new FilePosition(
                 valuePosition.line(), valuePosition.column() + (text.contains("\n") ? 0 : problem.offset()));
@@ -197,8 +192,7 @@ public final class RuleChecks implements ServicesCheck {
         return target.device().isEmpty()
                 && draft.file()
                         .microservice(target.name())
-                        .flatMap(Microservice::readyMade)
-                        .filter(builtIn -> builtIn.has(Trait.RULE) && builtIn.has(Trait.SOURCE))
+                        .filter(service -> service.isRule() && service.has(Trait.SOURCE))
                         .isPresent();
     }
 }

@@ -9,8 +9,10 @@ import io.aion.services.shape.ParsedItem.Field;
 import io.aion.services.shape.ParsedItem.Fields;
 import io.aion.services.shape.ParsedItem.Items;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A {@code services.yml} whose individual values have been parsed, as the input for each {@link ServicesCheck}. It also
@@ -40,6 +42,13 @@ public record ServicesDraft(ServicesFile file, Fields root) {
     /** Returns the position of a key within a microservice. */
     FilePosition keyPositionOf(Microservice service, Object... path) {
         return keyPositionAt(servicePath(service, path));
+    }
+
+    /** Returns the position of a value in the settings of a microservice's ready-made. */
+    FilePosition positionOfSetting(Microservice service, List<String> path) {
+        Stream<String> readyMade =
+                Stream.of("readyMade", service.readyMade().orElseThrow().name());
+        return positionOf(service, Stream.concat(readyMade, path.stream()).toArray());
     }
 
     /** Returns whether a key of a microservice is free of errors, so that checks may rely on its value. */

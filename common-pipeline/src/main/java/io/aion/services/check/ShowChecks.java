@@ -157,10 +157,7 @@ final class ShowChecks {
      */
     private void checkLookup(ShowItem.Lookup lookup, Microservice service, FilePosition position) {
         String prefix = "'" + service.name() + "' is used as a 'lookup', but ";
-        String query = service.readyMade()
-                .filter(builtIn -> builtIn.has(Trait.WRITES_ROWS))
-                .map(builtIn -> builtIn.scalarValues().get("query"))
-                .orElse("");
+        String query = service.has(Trait.WRITES_ROWS) ? service.scalarSettings().getOrDefault("query", "") : "";
         if (draft.isValid(service, "readyMade")
                 && (query.isEmpty() || MODIFYING_STATEMENT.matcher(query).lookingAt())) {
             faults.error(
@@ -290,7 +287,7 @@ final class ShowChecks {
     }
 
     private static Stream<Object> tagListsOfUnits(Microservice service, String key) {
-        return service.readyMade().orElseThrow().settings().get("units") instanceof List<?> units
+        return service.settings().get("units") instanceof List<?> units
                 ? units.stream()
                         .flatMap(unit ->
                                 unit instanceof Map<?, ?> keys ? Stream.ofNullable(keys.get(key)) : Stream.empty())

@@ -51,9 +51,7 @@ public final class UserPageChecks implements ServicesCheck {
         List<String> reachable = new ArrayList<>(page.receivers());
         for (int i = 0; i < reachable.size(); i++) {
             Optional<Microservice> service = file.microservice(reachable.get(i));
-            if (service.flatMap(Microservice::readyMade)
-                    .filter(builtIn -> builtIn.has(Trait.REACHES_MACHINE)
-                            && builtIn.settings().containsKey("write"))
+            if (service.filter(node -> node.has(Trait.REACHES_MACHINE) && node.hasSetting("write"))
                     .isPresent()) {
                 return Optional.of(reachable.get(i));
             }

@@ -308,7 +308,7 @@ public final class AlarmController {
         boolean groupsByMachine = LimitsFile.configuredPath(rule).isPresent()
                 || !rule.setting("when").isEmpty();
         String defaultField = hasRequestedValue(request) && groupsByMachine ? LimitTable.MACHINE_FIELD : null;
-        if (!(rule.readyMade().orElseThrow().settings().getOrDefault("by", defaultField) instanceof String field)) {
+        if (!(rule.settings().getOrDefault("by", defaultField) instanceof String field)) {
             if (request.value() != null) {
                 throw ProblemException.badRequest(
                         "'" + rule.name()

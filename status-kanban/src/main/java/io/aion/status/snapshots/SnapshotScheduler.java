@@ -118,9 +118,7 @@ public final class SnapshotScheduler implements AutoCloseable {
         RuleState state = new RuleState();
         currentFile
                 .microservice(name)
-                .filter(service -> service.readyMade()
-                        .filter(readyMade -> readyMade.name().equals(stored.kind()))
-                        .isPresent())
+                .filter(service -> service.isKind(stored.kind()))
                 .map(currentFile::createRule)
                 .ifPresent(rule -> {
                     stored.entries().forEach(state::put);

@@ -156,7 +156,7 @@ final class CsvListValidator {
                 return Optional.empty();
             }
             names.add(senderName);
-            sender.readyMade().orElseThrow().scalarValues().forEach((path, value) -> {
+            sender.scalarSettings().forEach((path, value) -> {
                 names.addAll(List.of(path.split("\\.")));
                 if (path.startsWith("units.")) {
                     names.add(value);

@@ -79,10 +79,7 @@ record ScreenWarnings(Path folder, ServicesFile file) {
 
     private int machinesReadBy(String name) {
         Microservice reader = file.microservice(name).orElseThrow();
-        Object machinesSetting = reader.readyMade()
-                .map(readyMade -> readyMade.settings().get("machines"))
-                .orElse("");
-        return machinesSetting instanceof Map<?, ?> inlineMachines
+        return reader.settings().get("machines") instanceof Map<?, ?> inlineMachines
                 ? inlineMachines.size()
                 : LimitsReader.readMachineNames(folder, reader).size();
     }

@@ -3,7 +3,6 @@ package io.aion.ctl.trial.engine;
 import io.aion.catalog.Trait;
 import io.aion.ctl.CommandFailedException;
 import io.aion.services.Microservice;
-import io.aion.services.ReadyMade;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -61,8 +60,7 @@ public record ReplayRoute(List<String> sources, List<String> intermediates) {
      * @param endsNow whether the time range ends with the newest kanban
      */
     public static String warningFor(Microservice target, boolean endsNow) {
-        Map<String, Object> settings =
-                target.readyMade().map(ReadyMade::settings).orElse(Map.of());
+        Map<String, Object> settings = target.settings();
         if (!target.has(Trait.WRITES_ROWS) || !settings.containsKey("table")) {
             return target.name() + " will process these kanban a second time, and repeat any side effects.";
         }
@@ -85,10 +83,7 @@ public record ReplayRoute(List<String> sources, List<String> intermediates) {
         Set<String> receivers = wiring.downstream(Set.of(name), _ -> false);
         receivers.removeAll(targets);
         // The connector "lines" also writes to a machine.
-        if (target.readyMade()
-                .filter(connector ->
-                        connector.has(Trait.REACHES_MACHINE) || connector.name().equals("lines"))
-                .isPresent()) {
+        if (target.has(Trait.REACHES_MACHINE) || target.isKind("lines")) {
             throw CommandFailedException.refused(
                     name + " writes to a machine (such as a PLC), so it can't be the target of a replay");
         }

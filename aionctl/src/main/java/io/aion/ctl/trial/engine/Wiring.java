@@ -128,8 +128,7 @@ public final class Wiring {
      * can't run, because the log has no payloads. Tests stub such a model with {@code answers}.
      */
     private static boolean isModelOnReadings(Microservice service) {
-        return service.has(Trait.LOADS_MODELS)
-                && service.readyMade().orElseThrow().settings().containsKey("fields");
+        return service.has(Trait.LOADS_MODELS) && service.hasSetting("fields");
     }
 
     /** Returns whether a {@link Pipeline} can run the microservice. Connectors with side effects never run. */

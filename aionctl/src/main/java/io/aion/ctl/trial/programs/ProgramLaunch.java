@@ -156,7 +156,7 @@ record ProgramLaunch(Env env, ServicesFile servicesFile, Path servicesDir, Micro
     /** Returns a masker for the secrets that the program receives. */
     Masker masker() {
         Map<String, String> settings = new HashMap<>(service.env());
-        service.readyMade().ifPresent(readyMade -> settings.putAll(readyMade.scalarValues()));
+        settings.putAll(service.scalarSettings());
         List<String> substituted = SECRET_REFERENCE
                 .matcher(String.join("\n", settings.values()))
                 .results()
