@@ -1,8 +1,8 @@
 package io.aion.avis.signin;
 
+import io.aion.spring.RandomText;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -22,7 +22,7 @@ public final class SignInCodes {
 
     private final CodeLimits limits;
     private final Supplier<Instant> clock;
-    private final SecureRandom random = new SecureRandom();
+
     private final Deque<IssuedCode> codes = new ArrayDeque<>();
     private final Deque<Instant> failureTimes = new ArrayDeque<>();
 
@@ -62,13 +62,9 @@ public final class SignInCodes {
         while (codes.size() >= limits.maxCodes()) {
             codes.removeFirst();
         }
-        StringBuilder code = new StringBuilder();
-        for (int i = 0; i < CODE_LENGTH; i++) {
-            code.append(ALPHABET.charAt(random.nextInt(ALPHABET.length())));
-        }
-        codes.addLast(
-                new IssuedCode(toBytes(code.toString()), token, clock.get().plus(limits.validFor())));
-        return code.toString();
+        String code = RandomText.of(ALPHABET, CODE_LENGTH);
+        codes.addLast(new IssuedCode(toBytes(code), token, clock.get().plus(limits.validFor())));
+        return code;
     }
 
     /** Consumes a code, and returns its token. Returns empty if the code is unknown, used or expired. */

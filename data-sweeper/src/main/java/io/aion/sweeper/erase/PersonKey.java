@@ -1,12 +1,11 @@
 package io.aion.sweeper.erase;
 
 import io.aion.spring.CreateOnceFile;
+import io.aion.spring.RandomText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.util.HexFormat;
 
 /**
  * Provides the device's secret key for hashing the IDs of people. Other services receive only keys derived from it,
@@ -26,9 +25,7 @@ record PersonKey(Path stateDir) {
      */
     String readOrCreate() throws IOException {
         Files.createDirectories(stateDir);
-        byte[] random = new byte[KEY_BYTES];
-        new SecureRandom().nextBytes(random);
-        byte[] newKey = HexFormat.of().formatHex(random).getBytes(StandardCharsets.UTF_8);
+        byte[] newKey = RandomText.hex(KEY_BYTES).getBytes(StandardCharsets.UTF_8);
         return new String(CreateOnceFile.readOrCreate(stateDir.resolve("erasures.key"), newKey), StandardCharsets.UTF_8)
                 .strip();
     }

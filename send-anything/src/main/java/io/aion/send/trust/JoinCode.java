@@ -1,6 +1,6 @@
 package io.aion.send.trust;
 
-import java.security.SecureRandom;
+import io.aion.spring.RandomText;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,12 +25,7 @@ record JoinCode(String host, int port, String secret) {
             Pattern.compile("(\\[[0-9A-Fa-f:.%]+]|[^:/\\[\\]]+)(?::([0-9]{1,5}))?/([^/]+)");
 
     static String newSecret() {
-        SecureRandom random = new SecureRandom();
-        StringBuilder secret = new StringBuilder();
-        for (int i = 0; i < SECRET_LENGTH; i++) {
-            secret.append(ALPHABET.charAt(random.nextInt(ALPHABET.length())));
-        }
-        return secret.toString();
+        return RandomText.of(ALPHABET, SECRET_LENGTH);
     }
 
     /**

@@ -4,11 +4,10 @@ import io.aion.broker.named.OwnRabbit;
 import io.aion.broker.named.UserAccess;
 import io.aion.broker.named.UserPermissions;
 import io.aion.spring.AtomicFile;
+import io.aion.spring.RandomText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -105,9 +104,7 @@ final class MicroserviceUser {
         if (!stored.isEmpty()) {
             return stored;
         }
-        byte[] randomBytes = new byte[PASSWORD_BYTES];
-        new SecureRandom().nextBytes(randomBytes);
-        String password = HexFormat.of().formatHex(randomBytes);
+        String password = RandomText.hex(PASSWORD_BYTES);
         AtomicFile.secret(passwordFile.toAbsolutePath()).write(password + "\n");
         return password;
     }

@@ -7,15 +7,14 @@ import io.aion.broker.instances.Run;
 import io.aion.broker.runtime.RunFolder.RunRecord;
 import io.aion.spring.AionHome;
 import io.aion.spring.Notices;
+import io.aion.spring.RandomText;
 import io.aion.spring.SerialScheduler;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,7 +47,7 @@ public final class LocalRuntime implements InstanceRuntime {
     private final HomeLock lock;
     private final Path runsFolder;
     private final Launcher launcher;
-    private final SecureRandom random = new SecureRandom();
+
     private final Map<InstanceId, LocalRun> runsByInstance = new ConcurrentHashMap<>();
     private final LeftoverRunFolders leftoverFolders;
     private final SerialScheduler housekeeping =
@@ -113,9 +112,7 @@ public final class LocalRuntime implements InstanceRuntime {
         if (previousRun != null && previousRun.isAlive()) {
             throw new IllegalStateException(id + " runs already");
         }
-        byte[] idBytes = new byte[16];
-        random.nextBytes(idBytes);
-        String runId = HexFormat.of().formatHex(idBytes);
+        String runId = RandomText.hex(16);
         RunFolder folder = RunFolder.of(runsFolder, id);
         endLine(id, folder.output(List.of()));
         RunRecord record = new RunRecord(

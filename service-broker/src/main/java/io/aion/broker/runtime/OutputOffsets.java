@@ -1,14 +1,13 @@
 package io.aion.broker.runtime;
 
 import io.aion.spring.AtomicFile;
+import io.aion.spring.RandomText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.security.SecureRandom;
-import java.util.HexFormat;
 import java.util.Optional;
 
 /**
@@ -17,8 +16,6 @@ import java.util.Optional;
  * the file {@code output.cutting} stores the new values.
  */
 final class OutputOffsets {
-
-    private static final SecureRandom RANDOM = new SecureRandom();
 
     private final Path folder;
 
@@ -85,9 +82,7 @@ final class OutputOffsets {
         if (saved.isPresent()) {
             return saved.get();
         }
-        byte[] randomBytes = new byte[6];
-        RANDOM.nextBytes(randomBytes);
-        FileOrigin newOrigin = new FileOrigin(HexFormat.of().formatHex(randomBytes), 0);
+        FileOrigin newOrigin = new FileOrigin(RandomText.hex(6), 0);
         syncAndRename(newOrigin.writeTemp(originFile()), originFile());
         return newOrigin;
     }

@@ -1,12 +1,12 @@
 package io.aion.avis.logs.forward;
 
 import io.aion.programs.ContentHash;
+import io.aion.spring.RandomText;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.Map;
 import org.msgpack.core.MessagePack;
@@ -20,7 +20,6 @@ import org.msgpack.value.ValueType;
  */
 final class ForwardHandshake {
 
-    private static final SecureRandom RANDOM = new SecureRandom();
     private static final int RANDOM_BYTES = 16;
     private static final int PING_PART_COUNT = 6;
     private static final int MAX_PART_BYTES = 1_024;
@@ -37,10 +36,9 @@ final class ForwardHandshake {
     }
 
     private static byte[] randomHex() {
-        byte[] bytes = new byte[RANDOM_BYTES];
-        RANDOM.nextBytes(bytes);
+
         // Hex-encode the bytes, because some senders treat them as text.
-        return HexFormat.of().formatHex(bytes).getBytes(StandardCharsets.US_ASCII);
+        return RandomText.hex(RANDOM_BYTES).getBytes(StandardCharsets.US_ASCII);
     }
 
     /** Runs the handshake. Returns the reason for rejecting the sender, or an empty string on success. */
