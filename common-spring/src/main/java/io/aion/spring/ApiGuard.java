@@ -23,7 +23,6 @@ public final class ApiGuard extends OncePerRequestFilter {
 
     private static final Set<String> LOOPBACK_HOSTS = Set.of("localhost", "127.0.0.1", "[::1]", "::1");
     private static final Set<String> SAFE_METHODS = Set.of("GET", "HEAD", "OPTIONS");
-    private static final String BEARER_PREFIX = "Bearer ";
 
     private final ApiToken token;
     private final AionProperties.Api properties;
@@ -85,10 +84,7 @@ public final class ApiGuard extends OncePerRequestFilter {
 
     /** Returns whether the request has the token as its bearer credential. */
     public boolean hasToken(HttpServletRequest request) {
-        @Nullable String authorization = request.getHeader("Authorization");
-        return authorization != null
-                && authorization.startsWith(BEARER_PREFIX)
-                && token.matches(authorization.substring(BEARER_PREFIX.length()));
+        return token.isBearerOf(request.getHeader("Authorization"));
     }
 
     /** Returns whether this is a read-only request with the {@link ApiToken#viewerAuthorization} header. */

@@ -6,16 +6,16 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.security.MessageDigest;
-import java.security.SecureRandom;
 import java.util.Base64;
-import java.util.HexFormat;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The API token in {@code AION_HOME/token}. Anyone who can read that file can change what this device runs. */
 public final class ApiToken {
 
     static final String VIEWER_PREFIX = "Viewer ";
 
+    private static final String BEARER_PREFIX = "Bearer ";
     private static final int TOKEN_BYTES = 32;
 
     private final byte[] secret;
@@ -28,9 +28,7 @@ public final class ApiToken {
     public static ApiToken readOrCreate(AionHome home) {
         try {
             Files.createDirectories(home.root());
-            byte[] random = new byte[TOKEN_BYTES];
-            new SecureRandom().nextBytes(random);
-            byte[] generated = (HexFormat.of().formatHex(random) + "\n").getBytes(StandardCharsets.UTF_8);
+            byte[] generated = (RandomText.hex(TOKEN_BYTES) + "\n").getBytes(StandardCharsets.UTF_8);
             return new ApiToken(TextEncoding.decode(CreateOnceFile.readOrCreate(home.tokenFile(), generated))
                     .strip());
         } catch (IOException e) {
@@ -43,7 +41,7 @@ public final class ApiToken {
 
     /** Returns the {@code Authorization} header for calls between AION's services. */
     public String authorization() {
-        return "Bearer " + new String(secret, StandardCharsets.UTF_8);
+        return BEARER_PREFIX + new String(secret, StandardCharsets.UTF_8);
     }
 
     /** Returns the headers for a call between AION's services: this token, and AION as the client. */
@@ -68,5 +66,12 @@ public final class ApiToken {
     /** Compares a candidate with the token in constant time. */
     public boolean matches(String candidate) {
         return MessageDigest.isEqual(secret, candidate.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Returns whether the value of an {@code Authorization} header is this token with the scheme {@code Bearer}. */
+    public boolean isBearerOf(@Nullable String authorization) {
+        return authorization != null
+                && authorization.startsWith(BEARER_PREFIX)
+                && matches(authorization.substring(BEARER_PREFIX.length()));
     }
 }

@@ -6,12 +6,12 @@ import io.aion.avis.signin.access.Session;
 import io.aion.avis.signin.access.Sessions;
 import io.aion.avis.signin.access.SignedInPerson;
 import io.aion.services.UserPage;
+import io.aion.spring.ProblemException;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import org.springframework.http.HttpStatus;
 
 /**
  * Signs users in to the pages that {@code services.yml} defines. A session is valid only for its own page, and not for
@@ -53,14 +53,12 @@ public final class PageSignIn {
     private String openSession(UserPage page, String name, String password, Caller caller) {
         // The setting plainText allows sign-in over an unencrypted connection.
         if (caller.remote() && !caller.encrypted() && !settings.plainText()) {
-            throw ProblemResponses.of(
-                    HttpStatus.FORBIDDEN,
+            throw ProblemException.forbidden(
                     "this connection is not encrypted, so others could read the password; to enable HTTPS, set 'certificate' for this web page in services.yml");
         }
         SignedInPerson person = passwords.authenticate(name, password, caller);
         if (!admits(page, person.role())) {
-            throw ProblemResponses.of(
-                    HttpStatus.FORBIDDEN,
+            throw ProblemException.forbidden(
                     page.access() == UserPage.Access.OPERATOR
                             ? "this page is for operators only"
                             : "this page requires the role 'screen' or 'operator'");

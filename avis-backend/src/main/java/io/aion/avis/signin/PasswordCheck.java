@@ -5,10 +5,10 @@ import io.aion.avis.signin.access.Caller;
 import io.aion.avis.signin.access.Role;
 import io.aion.avis.signin.access.SignedInPerson;
 import io.aion.avis.signin.access.User;
+import io.aion.spring.ProblemException;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.HttpStatus;
 
 /** Authenticates users by password. Limits failed attempts per address and per user, whichever page they come from. */
 final class PasswordCheck {
@@ -32,13 +32,12 @@ final class PasswordCheck {
         Optional<String> name = User.name(typedName);
         String limitKey = name.orElse("");
         if (!attempts.tryBegin(caller.address(), limitKey)) {
-            throw ProblemResponses.of(
-                    HttpStatus.TOO_MANY_REQUESTS, "too many wrong passwords; try again in 15 minutes");
+            throw ProblemException.tooManyRequests("too many wrong passwords; try again in 15 minutes");
         }
         @Nullable User user = name.flatMap(users::find).orElse(null);
         // Verify the password even for an unknown user, so that timing does not reveal which users exist.
         if (!passwords.matches(password, user == null ? null : user.hash()) || user == null) {
-            throw ProblemResponses.of(HttpStatus.FORBIDDEN, "name or password is wrong");
+            throw ProblemException.forbidden("name or password is wrong");
         }
         attempts.recordSuccess(caller.address(), limitKey);
         return new SignedInPerson(user.name(), user.role(), SignedInPerson.Source.PASSWORD);

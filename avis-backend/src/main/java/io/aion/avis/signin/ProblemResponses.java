@@ -4,19 +4,12 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.Map;
 import org.springframework.http.HttpStatus;
-import org.springframework.http.ProblemDetail;
-import org.springframework.web.ErrorResponseException;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Creates error responses as problem details, like the rest of the API. */
+/** Writes error responses as problem details, like the rest of the API. */
 public final class ProblemResponses {
 
     private ProblemResponses() {}
-
-    /** Creates an exception for a controller to throw. */
-    public static ErrorResponseException of(HttpStatus status, String detail) {
-        return new ErrorResponseException(status, ProblemDetail.forStatusAndDetail(status, detail), null);
-    }
 
     /** Writes the error directly. For filters, where Spring MVC's exception handling does not apply. */
     public static void write(HttpServletResponse response, HttpStatus status, String detail) throws IOException {

@@ -10,7 +10,6 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
 import java.util.Objects;
-import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.DeleteMapping;
@@ -88,7 +87,7 @@ public final class SessionController {
     @GetMapping
     public ResponseEntity<SessionView> session(HttpServletRequest request) {
         Caller caller = callers.resolve(request);
-        return uncachedResponse(
+        return SignInController.uncached(
                 caller.remote()
                         ? SessionAuthentication.currentSession()
                                 .map(SessionController::view)
@@ -115,7 +114,7 @@ public final class SessionController {
         SessionAuthentication.currentSession().ifPresent(sessions::end);
         Sessions.OpenedSession opened = sessions.open(person);
         SessionCookie.SESSION.set(response, opened.id(), caller.encrypted());
-        return uncachedResponse(view(opened.session()));
+        return SignInController.uncached(view(opened.session()));
     }
 
     /** Signs out. */
@@ -129,8 +128,7 @@ public final class SessionController {
     /** Rejects a remote caller whose connection is not encrypted, unless the settings allow plain text. */
     static void requireEncryption(Caller caller, SignInProperties settings) {
         if (caller.remote() && !caller.encrypted() && !settings.plainText()) {
-            throw ProblemResponses.of(
-                    HttpStatus.FORBIDDEN,
+            throw ProblemException.forbidden(
                     "this connection is not encrypted, so others could read the password. Use https through a reverse"
                             + " proxy that sends X-Forwarded-Proto (if the proxy is on another machine, add its address to"
                             + " aion.avis-backend.sign-in.proxies), or an SSH tunnel to this device."
@@ -164,9 +162,5 @@ public final class SessionController {
     private static SessionView view(Session session) {
         SignedInPerson person = session.person();
         return new SessionView(false, person.name(), person.role().toString(), session.csrfToken(), "", List.of());
-    }
-
-    private static ResponseEntity<SessionView> uncachedResponse(SessionView view) {
-        return ResponseEntity.ok().header(HttpHeaders.CACHE_CONTROL, "no-store").body(view);
     }
 }

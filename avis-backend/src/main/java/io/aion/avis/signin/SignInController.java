@@ -74,7 +74,7 @@ public final class SignInController {
     public ResponseEntity<Code> code(@RequestHeader(name = "Authorization", defaultValue = "") String authorization) {
         String bearer = authorization.startsWith(BEARER_PREFIX) ? authorization.substring(BEARER_PREFIX.length()) : "";
         if (!token.matches(bearer)) {
-            throw ProblemResponses.of(
+            throw new ProblemException(
                     HttpStatus.UNAUTHORIZED,
                     "to create a sign-in code, send the token from AION_HOME/token as 'Authorization: Bearer TOKEN'");
         }
@@ -100,17 +100,15 @@ public final class SignInController {
     static String exchange(SignInCodes codes, String code) {
         try {
             return codes.exchange(code)
-                    .orElseThrow(() -> ProblemResponses.of(
-                            HttpStatus.FORBIDDEN,
+                    .orElseThrow(() -> ProblemException.forbidden(
                             "this sign-in code is wrong, has expired, or was already used. Run 'aionctl web' to get"
                                     + " a new sign-in link."));
         } catch (SignInCodes.TooManyCodeAttemptsException e) {
-            throw ProblemResponses.of(
-                    HttpStatus.TOO_MANY_REQUESTS, "too many wrong sign-in codes; try again in a minute");
+            throw ProblemException.tooManyRequests("too many wrong sign-in codes; try again in a minute");
         }
     }
 
-    private static <T> ResponseEntity<T> uncached(T body) {
+    static <T> ResponseEntity<T> uncached(T body) {
         return ResponseEntity.ok().header(HttpHeaders.CACHE_CONTROL, "no-store").body(body);
     }
 }

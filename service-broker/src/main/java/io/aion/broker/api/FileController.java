@@ -49,7 +49,7 @@ import org.springframework.web.bind.annotation.RestController;
 public final class FileController {
 
     private static final String YAML_MEDIA_TYPE = "application/yaml;charset=UTF-8";
-    private static final String BEARER_PREFIX = "Bearer ";
+
     private static final String ANY_ETAG = "*";
 
     /**
@@ -96,7 +96,7 @@ public final class FileController {
     public ResponseEntity<byte[]> text(
             @RequestParam(defaultValue = "false") boolean written,
             @RequestHeader(name = "Authorization", required = false) @Nullable String authorization) {
-        if (!hasToken(authorization)) {
+        if (!token.isBearerOf(authorization)) {
             return ResponseEntity.ok(maskSecrets(file.validText()));
         }
         byte[] text = written ? file.sourceText() : file.validText();
@@ -179,7 +179,7 @@ public final class FileController {
         byte[] content = file.revisionText(id)
                 .orElseThrow(() -> ProblemException.notFound(
                         "there is no revision " + id + "; GET /api/file/revisions lists them"));
-        return hasToken(authorization) ? content : maskSecrets(content);
+        return token.isBearerOf(authorization) ? content : maskSecrets(content);
     }
 
     /** Returns what a revision changed, without secrets. */
@@ -191,12 +191,6 @@ public final class FileController {
                         () -> ProblemException.notFound(
                                 "revision " + id
                                         + " does not exist, or has no valid earlier revision to compare with; GET /api/file/revisions lists the revisions"));
-    }
-
-    private boolean hasToken(@Nullable String authorization) {
-        return authorization != null
-                && authorization.startsWith(BEARER_PREFIX)
-                && token.matches(authorization.substring(BEARER_PREFIX.length()));
     }
 
     private static byte[] maskSecrets(byte[] content) {

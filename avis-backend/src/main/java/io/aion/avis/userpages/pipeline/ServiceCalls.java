@@ -1,6 +1,5 @@
 package io.aion.avis.userpages.pipeline;
 
-import io.aion.avis.signin.ProblemResponses;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
 import io.aion.spring.ProblemException;
@@ -175,7 +174,7 @@ public final class ServiceCalls {
             throws InterruptedException {
         ServiceResponse response = send(service, method, path, Map.of("Content-Type", "application/json"), body);
         if (response.isError()) {
-            throw ProblemResponses.of(
+            throw new ProblemException(
                     HttpStatus.valueOf(response.status()),
                     readJson(response).path("detail").asString("AION's log says why"));
         }
@@ -206,8 +205,7 @@ public final class ServiceCalls {
         try (response) {
             byte[] bytes = response.body().readNBytes(MAX_TOPIC_BYTES + 1);
             if (bytes.length > MAX_TOPIC_BYTES) {
-                throw ProblemResponses.of(
-                        HttpStatus.CONTENT_TOO_LARGE,
+                throw ProblemException.tooLarge(
                         "the topic holds more than 1 MiB of static (retained) kanban, which is the maximum that a web page can read");
             }
             return JsonMapper.shared().readTree(bytes);

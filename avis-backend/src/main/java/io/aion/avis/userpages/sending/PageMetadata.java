@@ -1,6 +1,5 @@
 package io.aion.avis.userpages.sending;
 
-import io.aion.avis.signin.ProblemResponses;
 import io.aion.json.JsonErrors;
 import io.aion.kanban.BadKanban;
 import io.aion.kanban.Kanban;
@@ -10,7 +9,6 @@ import io.aion.spring.ProblemException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Map;
-import org.springframework.http.HttpStatus;
 import org.springframework.web.ErrorResponseException;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -44,9 +42,7 @@ public final class PageMetadata {
 
     public static JsonNode parse(byte[] json) {
         if (json.length > MAX_BYTES) {
-            throw ProblemResponses.of(
-                    HttpStatus.CONTENT_TOO_LARGE,
-                    "metadata from a page is limited to 64 KiB. Send larger data as a file.");
+            throw ProblemException.tooLarge("metadata from a page is limited to 64 KiB. Send larger data as a file.");
         }
         return readJson(json);
     }
@@ -86,8 +82,7 @@ public final class PageMetadata {
 
     /** Creates the error for a microservice or topic that the page's entry in services.yml does not list. */
     public static ErrorResponseException notListedError(UserPage page, String settingName, String name) {
-        return ProblemResponses.of(
-                HttpStatus.FORBIDDEN,
+        return ProblemException.forbidden(
                 "'" + name + "' is not in '" + settingName + "' of the page " + page.name() + ". To let the page use '"
                         + name + "', add it to the page's '" + settingName + "' list in services.yml.");
     }

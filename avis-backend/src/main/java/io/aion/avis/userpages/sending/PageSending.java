@@ -1,6 +1,5 @@
 package io.aion.avis.userpages.sending;
 
-import io.aion.avis.signin.ProblemResponses;
 import io.aion.avis.userpages.pipeline.PipelineAccess;
 import io.aion.avis.userpages.pipeline.ReplyTracker;
 import io.aion.catalog.Trait;
@@ -74,14 +73,12 @@ public final class PageSending {
                 parseInstanceNumber(service, Objects.requireNonNullElse(request.getParameter("number"), "1"));
         long contentLength = request.getContentLengthLong();
         if (contentLength < 0) {
-            throw ProblemResponses.of(
+            throw new ProblemException(
                     HttpStatus.LENGTH_REQUIRED, "the request needs the length of its body in Content-Length");
         }
         if (contentLength > page.maxSize()) {
-            throw ProblemResponses.of(
-                    HttpStatus.CONTENT_TOO_LARGE,
-                    "the kanban is too large (" + contentLength + " bytes); 'maxSize' of the page " + page.name()
-                            + " allows " + page.maxSize() + " bytes");
+            throw ProblemException.tooLarge("the kanban is too large (" + contentLength
+                    + " bytes); 'maxSize' of the page " + page.name() + " allows " + page.maxSize() + " bytes");
         }
         // The parameter `ask` names the microservice that must reply, or is empty to accept a reply from any. In the
         // page's JavaScript API, this option is called `from`.
@@ -97,10 +94,8 @@ public final class PageSending {
             }
         }
         if (!sendPermits.tryAcquire(PERMIT_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-            throw ProblemResponses.of(
-                    HttpStatus.TOO_MANY_REQUESTS,
-                    "this page is already sending " + MAX_CONCURRENT_SENDS
-                            + " kanban at once, which is the maximum. Try again later.");
+            throw ProblemException.tooManyRequests("this page is already sending " + MAX_CONCURRENT_SENDS
+                    + " kanban at once, which is the maximum. Try again later.");
         }
         try {
             InputStream body = new BufferedInputStream(request.getInputStream());
@@ -156,8 +151,7 @@ public final class PageSending {
             return pipeline.calls().send(service, instanceNumber, kanban);
         }
         if (files.size() > MAX_FILES) {
-            throw ProblemResponses.of(
-                    HttpStatus.CONTENT_TOO_LARGE, "a kanban from a page may have at most " + MAX_FILES + " files");
+            throw ProblemException.tooLarge("a kanban from a page may have at most " + MAX_FILES + " files");
         }
         // Use the folder "received", because the data-sweeper service deletes old files there when the disk is full.
         Path folder = dataDir.resolve(service + "_" + instanceNumber, "received", "page-" + UUID.randomUUID());

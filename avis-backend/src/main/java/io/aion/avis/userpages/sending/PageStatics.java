@@ -1,6 +1,5 @@
 package io.aion.avis.userpages.sending;
 
-import io.aion.avis.signin.ProblemResponses;
 import io.aion.avis.userpages.pipeline.PipelineAccess;
 import io.aion.avis.userpages.pipeline.ServiceCalls;
 import io.aion.kanban.Kanban;
@@ -13,7 +12,6 @@ import java.util.Map;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
-import org.springframework.http.HttpStatus;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
@@ -78,8 +76,7 @@ public final class PageStatics {
                     + (long) existingEntries.size() * ENTRY_OVERHEAD_BYTES
                     + KanbanCodec.toJson(kanban).length;
             if (!replace && topicBytes + ENTRY_OVERHEAD_BYTES > ServiceCalls.MAX_TOPIC_BYTES) {
-                throw ProblemResponses.of(
-                        HttpStatus.CONTENT_TOO_LARGE,
+                throw ProblemException.tooLarge(
                         "a web page may store at most 1 MiB of static (retained) kanban in a topic; delete unused entries from '"
                                 + topic + "'");
             }
@@ -114,8 +111,7 @@ public final class PageStatics {
 
     private void acquirePermit() throws InterruptedException {
         if (!permit.tryAcquire(PERMIT_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-            throw ProblemResponses.of(
-                    HttpStatus.TOO_MANY_REQUESTS,
+            throw ProblemException.tooManyRequests(
                     "this page has too many pending requests for static (retained) kanban. Try again later.");
         }
     }

@@ -1,19 +1,18 @@
 package io.aion.avis.userpages.server;
 
-import io.aion.avis.signin.ProblemResponses;
 import io.aion.avis.signin.access.Role;
 import io.aion.avis.userpages.sending.PageMetadata;
 import io.aion.avis.userpages.sending.PageSending;
 import io.aion.avis.userpages.sending.PageStatics;
 import io.aion.avis.userpages.sending.SentPageKanban;
 import io.aion.avis.userpages.show.PageShow;
+import io.aion.spring.ProblemException;
 import io.aion.spring.audit.AuditEntry;
 import io.aion.spring.audit.AuditLog;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
-import org.springframework.http.HttpStatus;
 import org.springframework.web.ErrorResponseException;
 import tools.jackson.databind.JsonNode;
 
@@ -76,8 +75,7 @@ record PageChanges(String page, AuditLog audit, String user, Optional<Role> role
     Object shelve(PageShow show) throws IOException, InterruptedException {
         return runAudited("shelve", () -> {
             if (role.filter(Role::mayShelve).isEmpty()) {
-                throw ProblemResponses.of(
-                        HttpStatus.FORBIDDEN,
+                throw ProblemException.forbidden(
                         "to shelve (temporarily suppress) an alarm, sign in with the role 'screen' or 'operator'");
             }
             JsonNode body = readBody();
@@ -98,8 +96,7 @@ record PageChanges(String page, AuditLog audit, String user, Optional<Role> role
     Object forget(PageShow show, String index) throws IOException, InterruptedException {
         return runAudited("forget", () -> {
             if (!role.equals(Optional.of(Role.OPERATOR))) {
-                throw ProblemResponses.of(
-                        HttpStatus.FORBIDDEN,
+                throw ProblemException.forbidden(
                         "only a signed-in operator may delete an alarm's state. Sign in as an operator, or delete it on the Alarms tab of AION's built-in web UI.");
             }
             JsonNode body = readBody();

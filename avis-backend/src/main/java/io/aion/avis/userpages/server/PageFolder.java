@@ -1,6 +1,5 @@
 package io.aion.avis.userpages.server;
 
-import io.aion.avis.signin.ProblemResponses;
 import io.aion.spring.ApiGuard;
 import io.aion.spring.ProblemException;
 import jakarta.servlet.ServletException;
@@ -60,7 +59,7 @@ final class PageFolder extends ResourceHttpRequestHandler {
     void serve(String path, HttpServletRequest request, HttpServletResponse response)
             throws IOException, ServletException {
         if (!ApiGuard.isReadOnly(request)) {
-            throw ProblemResponses.of(HttpStatus.METHOD_NOT_ALLOWED, "the files of a page are read-only");
+            throw new ProblemException(HttpStatus.METHOD_NOT_ALLOWED, "the files of a page are read-only");
         }
         Path file = find(path.endsWith("/") ? path + "index.html" : path)
                 .or(() -> isClientSideRoute(path, request) ? find("/index.html") : Optional.empty())

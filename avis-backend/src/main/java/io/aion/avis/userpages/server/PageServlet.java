@@ -113,8 +113,7 @@ public final class PageServlet extends HttpServlet {
                 response.setHeader("Cache-Control", "no-store");
                 handleApi(path.substring(API_PREFIX.length()), request, response);
             } else if (request.getHeader("Service-Worker") != null && page.access() != UserPage.Access.OPEN) {
-                throw ProblemResponses.of(
-                        HttpStatus.FORBIDDEN,
+                throw ProblemException.forbidden(
                         "a page that requires sign-in may not register a service worker, because the worker could read the password");
             } else if (page.folder().isEmpty()) {
                 serveScreen(path, request, response);
@@ -151,7 +150,7 @@ public final class PageServlet extends HttpServlet {
         if (page.certificate().isEmpty()
                 && !LOCAL_HOST_NAME.matcher(host).matches()
                 && dependencies.allowedHosts().stream().noneMatch(host::equalsIgnoreCase)) {
-            throw ProblemResponses.of(
+            throw new ProblemException(
                     HttpStatus.MISDIRECTED_REQUEST,
                     "the host name in the request's URL is not a known name of this host. To allow that name, add it to aion.api.allowed-hosts");
         }
@@ -164,8 +163,7 @@ public final class PageServlet extends HttpServlet {
         if (origin != null
                 && !origin.replaceFirst("^https?://", "").equalsIgnoreCase(request.getHeader("Host"))
                 && !(path.equals("sign-in") && origin.equals("null"))) {
-            throw ProblemResponses.of(
-                    HttpStatus.FORBIDDEN,
+            throw ProblemException.forbidden(
                     "cross-origin requests are not allowed. If you use a reverse proxy, make it forward the Host header, including the port.");
         }
         // Split "send/camera" into the call "send/" and the name "camera".
@@ -249,7 +247,7 @@ public final class PageServlet extends HttpServlet {
         return dependencies
                 .signIn()
                 .user(page, sessionId(request))
-                .orElseThrow(() -> ProblemResponses.of(
+                .orElseThrow(() -> new ProblemException(
                         HttpStatus.UNAUTHORIZED, "you are not signed in to this page. Sign in at /aion/sign-in"));
     }
 
@@ -257,10 +255,8 @@ public final class PageServlet extends HttpServlet {
     private String requireWriter(HttpServletRequest request) {
         String user = requireUser(request);
         if (!rateLimiter.tryAcquire()) {
-            throw ProblemResponses.of(
-                    HttpStatus.TOO_MANY_REQUESTS,
-                    "too many requests: 'maxRate' of the page " + page.name() + " allows " + page.maxRate()
-                            + " sends and writes per second");
+            throw ProblemException.tooManyRequests("too many requests: 'maxRate' of the page " + page.name()
+                    + " allows " + page.maxRate() + " sends and writes per second");
         }
         return user;
     }

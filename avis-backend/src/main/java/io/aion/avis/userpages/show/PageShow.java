@@ -1,7 +1,6 @@
 package io.aion.avis.userpages.show;
 
 import io.aion.avis.series.Curve;
-import io.aion.avis.signin.ProblemResponses;
 import io.aion.avis.userpages.followed.JsonText;
 import io.aion.avis.userpages.followed.Thing;
 import io.aion.avis.userpages.followed.ThingField;
@@ -15,7 +14,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.springframework.http.HttpStatus;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -147,10 +145,8 @@ public final class PageShow {
             return pipeline.series().curve(thingField.curveKey(thing), span);
         }
         if (!by.isEmpty() || !page.curveFields().contains(path)) {
-            throw ProblemResponses.of(
-                    HttpStatus.FORBIDDEN,
-                    "this chart is not available, because the 'show' list of the page " + page.name()
-                            + " in services.yml has no entry {curve: " + path + "}");
+            throw ProblemException.forbidden("this chart is not available, because the 'show' list of the page "
+                    + page.name() + " in services.yml has no entry {curve: " + path + "}");
         }
         return pipeline.series().curve(path, span);
     }

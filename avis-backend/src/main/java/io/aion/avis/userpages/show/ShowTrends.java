@@ -1,6 +1,5 @@
 package io.aion.avis.userpages.show;
 
-import io.aion.avis.signin.ProblemResponses;
 import io.aion.avis.userpages.followed.ThingField;
 import io.aion.avis.userpages.pipeline.PipelineAccess;
 import io.aion.avis.userpages.pipeline.PlantAlarm;
@@ -8,6 +7,7 @@ import io.aion.rules.Limit;
 import io.aion.rules.TagValues;
 import io.aion.services.ShowItem;
 import io.aion.services.UserPage;
+import io.aion.spring.ProblemException;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -17,7 +17,6 @@ import java.util.function.BiPredicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.springframework.http.HttpStatus;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -154,18 +153,14 @@ public final class ShowTrends {
                                 page.repeats().stream().map(ShowItem.Repeat::by))
                         .anyMatch(by::equals);
         if (!isByAllowed) {
-            throw ProblemResponses.of(
-                    HttpStatus.FORBIDDEN,
-                    "the page " + page.name() + " is not allowed to read values by the field '" + by
-                            + "'. In 'by', use a field that identifies machines in the page's rules, tiles or rows.");
+            throw ProblemException.forbidden("the page " + page.name() + " is not allowed to read values by the field '"
+                    + by + "'. In 'by', use a field that identifies machines in the page's rules, tiles or rows.");
         }
         if (!mayReadTag(service, requestParam.apply("field"))) {
-            throw ProblemResponses.of(
-                    HttpStatus.FORBIDDEN,
-                    "the page " + page.name()
-                            + " is not allowed to read the recorded values of the microservice '" + service
-                            + "'. To allow this, add {tags: "
-                            + service + "} to the page's 'show' list in services.yml.");
+            throw ProblemException.forbidden("the page " + page.name()
+                    + " is not allowed to read the recorded values of the microservice '" + service
+                    + "'. To allow this, add {tags: "
+                    + service + "} to the page's 'show' list in services.yml.");
         }
         return new HashMap<>(Map.of("service", service, "by", by, "thing", requestParam.apply("thing")));
     }
