@@ -22,6 +22,8 @@ import java.util.Set;
 import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A small file that is replaced atomically and durably. Readers see either the old or the new content, even after a
@@ -89,6 +91,32 @@ public final class AtomicFile {
         } catch (NoSuchFileException e) {
             return "";
         }
+    }
+
+    /**
+     * Reads the file as JSON. Returns empty if the file is missing or empty.
+     *
+     * @throws JacksonException if the content is not JSON of this type
+     */
+    public <T> Optional<T> readJson(Class<T> type) throws IOException {
+        String text = read();
+        return text.isEmpty()
+                ? Optional.empty()
+                : Optional.ofNullable(JsonMapper.shared().readValue(text, type));
+    }
+
+    /** Reads the file as JSON. Returns empty if the file is missing, empty, damaged or cannot be read. */
+    public <T> Optional<T> readJsonIfValid(Class<T> type) {
+        try {
+            return readJson(type);
+        } catch (IOException | JacksonException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Replaces the file with the value as JSON. */
+    public void writeJson(Object value) throws IOException {
+        write(JsonMapper.shared().writeValueAsBytes(value));
     }
 
     /** Replaces the content with the text in UTF-8. */

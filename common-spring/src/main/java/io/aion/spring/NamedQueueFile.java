@@ -5,8 +5,6 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Records which named queue each instance reads, and when such a queue was full. A named queue is one that a
@@ -72,18 +70,13 @@ public final class NamedQueueFile {
 
     /** Returns the content, or {@link Content#NONE} if the file is missing or damaged. */
     public Content read() {
-        try {
-            String text = file.read();
-            return text.isEmpty() ? Content.NONE : JsonMapper.shared().readValue(text, Content.class);
-        } catch (IOException | JacksonException e) {
-            return Content.NONE;
-        }
+        return file.readJsonIfValid(Content.class).orElse(Content.NONE);
     }
 
     /** Replaces the content, if it differs. */
     public void write(Content content) throws IOException {
         if (!content.equals(read())) {
-            file.write(JsonMapper.shared().writeValueAsBytes(content));
+            file.writeJson(content);
         }
     }
 }

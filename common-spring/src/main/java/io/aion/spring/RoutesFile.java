@@ -5,8 +5,6 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Records which outgoing routes RabbitMQ has for each microservice. The service broker writes the file. The rules read
@@ -66,7 +64,7 @@ public final class RoutesFile {
             throws IOException {
         State state = new State(revisionInEffect(), fingerprints, overdue, pauseId);
         if (!parse().equals(Optional.of(state))) {
-            file.write(JsonMapper.shared().writeValueAsBytes(state));
+            file.writeJson(state);
         }
     }
 
@@ -75,10 +73,6 @@ public final class RoutesFile {
     }
 
     private Optional<State> parse() {
-        try {
-            return Optional.ofNullable(JsonMapper.shared().readValue(file.read(), State.class));
-        } catch (IOException | JacksonException e) {
-            return Optional.empty();
-        }
+        return file.readJsonIfValid(State.class);
     }
 }

@@ -5,8 +5,6 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Stores the service broker's statistics about spills, the disk buffers of stalled receivers. A spill bundles many
@@ -91,16 +89,11 @@ public final class SpillFile {
 
     /** Returns the stored state, or {@link State#NONE} if the file is missing or corrupt. */
     public State read() {
-        try {
-            String text = file.read();
-            return text.isEmpty() ? State.NONE : JsonMapper.shared().readValue(text, State.class);
-        } catch (IOException | JacksonException e) {
-            return State.NONE;
-        }
+        return file.readJsonIfValid(State.class).orElse(State.NONE);
     }
 
     /** Replaces the stored state. */
     public void write(State state) throws IOException {
-        file.write(JsonMapper.shared().writeValueAsBytes(state));
+        file.writeJson(state);
     }
 }

@@ -46,14 +46,11 @@ final class ErasureStore {
         }
         lastModified = modified;
         try {
-            String content = file.read();
-            if (!content.isEmpty()) {
-                List<Erasure> stored = List.of(JsonMapper.shared().readValue(content, Erasure[].class));
-                Set<String> storedIds = stored.stream().map(Erasure::id).collect(Collectors.toSet());
-                erasures = Stream.concat(
-                                erasures.stream().filter(erasure -> !storedIds.contains(erasure.id())), stored.stream())
-                        .toList();
-            }
+            List<Erasure> stored = file.readJson(Erasure[].class).map(List::of).orElse(List.of());
+            Set<String> storedIds = stored.stream().map(Erasure::id).collect(Collectors.toSet());
+            erasures = Stream.concat(
+                            erasures.stream().filter(erasure -> !storedIds.contains(erasure.id())), stored.stream())
+                    .toList();
         } catch (IOException | JacksonException e) {
             log.error(
                     "could not read the list of erasures, so AION will not resume unfinished erasures: {}",

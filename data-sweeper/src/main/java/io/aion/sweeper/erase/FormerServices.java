@@ -171,10 +171,7 @@ final class FormerServices {
     /** Reads the file on every call, because its disk may be mounted after AION starts. */
     private List<StoredSettings> read() {
         try {
-            String content = file.read();
-            return content.isEmpty()
-                    ? List.of()
-                    : Arrays.asList(JsonMapper.shared().readValue(content, StoredSettings[].class));
+            return file.readJson(StoredSettings[].class).map(Arrays::asList).orElse(List.of());
         } catch (IOException | JacksonException e) {
             log.warn("could not read the list of removed microservices that had personal data: {}", e.toString());
             return List.of();

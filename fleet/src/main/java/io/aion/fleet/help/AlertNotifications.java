@@ -13,7 +13,6 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Sends a notification when a health alert is raised or cleared. A notification is a kanban to the microservice that
@@ -95,7 +94,7 @@ public final class AlertNotifications {
 
     private void save() {
         try {
-            stateFile.write(JsonMapper.shared().writeValueAsBytes(openAlerts.raisedNotifications()));
+            stateFile.writeJson(openAlerts.raisedNotifications());
         } catch (IOException e) {
             LOG.warn("{} can't be written, so a restart may repeat a health alert: {}", stateFile, e.toString());
         }
@@ -103,10 +102,7 @@ public final class AlertNotifications {
 
     private static List<TroubleNotification> load(AtomicFile stateFile) {
         try {
-            String text = stateFile.read();
-            return text.isEmpty()
-                    ? List.of()
-                    : List.of(JsonMapper.shared().readValue(text, TroubleNotification[].class));
+            return stateFile.readJson(TroubleNotification[].class).map(List::of).orElse(List.of());
         } catch (IOException | JacksonException e) {
             LOG.warn("{} can't be read, so ongoing health alerts are raised again: {}", stateFile, e.toString());
             return List.of();

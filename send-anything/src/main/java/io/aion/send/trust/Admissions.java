@@ -17,8 +17,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Lets many devices join a master (the device that manages them) with one shared invitation.
@@ -75,7 +73,7 @@ public final class Admissions {
         }
         Invitation invitation =
                 new Invitation(JoinCode.newSecret(), clock.instant().plus(Duration.ofDays(validityDays)), maxDevices);
-        writeInvitation(invitation);
+        file.writeJson(invitation);
         applicantsByKey.clear();
         return invitation.letters();
     }
@@ -138,7 +136,7 @@ public final class Admissions {
         if (applicantsByKey.remove(publicKey) instanceof Applicant applicant
                 && !applicant.name().isEmpty()
                 && devices.findByName(applicant.name()).isEmpty()) {
-            writeInvitation(new Invitation(invitation.letters(), invitation.until(), invitation.left() - 1));
+            file.writeJson(new Invitation(invitation.letters(), invitation.until(), invitation.left() - 1));
             return Optional.of(devices.trust(applicant.name(), publicKey, ownName.get(), Set.of()));
         }
         applicantsByKey.put(
@@ -157,14 +155,6 @@ public final class Admissions {
     }
 
     private Optional<Invitation> readInvitation() {
-        try {
-            return Optional.of(JsonMapper.shared().readValue(file.read(), Invitation.class));
-        } catch (IOException | JacksonException e) {
-            return Optional.empty();
-        }
-    }
-
-    private void writeInvitation(Invitation invitation) throws IOException {
-        file.write(JsonMapper.shared().writeValueAsString(invitation));
+        return file.readJsonIfValid(Invitation.class);
     }
 }

@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Writes the {@link PayloadPolicy} of each instance, which its client reads for every output with payloads. */
 final class PayloadPolicies {
@@ -43,8 +42,7 @@ final class PayloadPolicies {
                         coverBothRoutes(entries, stored);
                     }
                     if (!entries.equals(stored)) {
-                        new AtomicFile(home.resolve(PayloadPolicy.FOLDER).resolve(instance))
-                                .write(JsonMapper.shared().writeValueAsBytes(entries));
+                        new AtomicFile(home.resolve(PayloadPolicy.FOLDER).resolve(instance)).writeJson(entries);
                     }
                 }
             }

@@ -239,11 +239,7 @@ final class RunFolder {
     }
 
     private Optional<Instant> modifiedTime(String name) {
-        try {
-            return Optional.of(Files.getLastModifiedTime(folder.resolve(name)).toInstant());
-        } catch (IOException e) {
-            return Optional.empty();
-        }
+        return new AtomicFile(folder.resolve(name)).lastModified();
     }
 
     void markStopping() throws IOException {

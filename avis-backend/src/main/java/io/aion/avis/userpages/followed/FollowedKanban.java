@@ -338,9 +338,7 @@ public final class FollowedKanban {
 
     private Optional<LatestPageData.Stored> load() {
         try {
-            return Optional.of(file.read())
-                    .filter(text -> !text.isEmpty())
-                    .map(text -> JsonMapper.shared().readValue(text, LatestPageData.Stored.class));
+            return file.readJson(LatestPageData.Stored.class);
         } catch (IOException | JacksonException e) {
             LOG.warn(
                     "web pages start without their last saved values, because {} can't be read: {}",

@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -32,12 +31,8 @@ public record PastConditions(TreeMap<String, Map<String, String>> byRevision) {
 
     /** Reads the stored conditions. Returns none if they can't be read. */
     public static PastConditions read(Path stateFolder) {
-        try {
-            String text = new AtomicFile(stateFolder.resolve(FILE_NAME)).read();
-            return JsonMapper.shared().readValue(text, PastConditions.class);
-        } catch (IOException | JacksonException e) {
-            return new PastConditions(new TreeMap<>());
-        }
+        AtomicFile file = new AtomicFile(stateFolder.resolve(FILE_NAME));
+        return file.readJsonIfValid(PastConditions.class).orElseGet(() -> new PastConditions(new TreeMap<>()));
     }
 
     /** Stores the conditions of the revision that has taken effect, if they have changed. Logs a failure. */
