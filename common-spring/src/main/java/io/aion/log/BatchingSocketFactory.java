@@ -1,5 +1,7 @@
 package io.aion.log;
 
+import io.aion.threads.Monitors;
+import io.aion.threads.Threads;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -8,8 +10,6 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
 import javax.net.SocketFactory;
 
 /**
@@ -51,8 +51,6 @@ final class BatchingSocketFactory extends SocketFactory {
     private final AtomicInteger disableCount = new AtomicInteger();
 
     private final AtomicLong pendingBytes = new AtomicLong();
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition delayDisabled = lock.newCondition();
 
     /**
      * Creates a factory.
@@ -64,14 +62,9 @@ final class BatchingSocketFactory extends SocketFactory {
     }
 
     /** Disables the delay until {@link #enableDelay}. */
-    void disableDelay() {
-        lock.lock();
-        try {
-            disableCount.incrementAndGet();
-            delayDisabled.signalAll();
-        } finally {
-            lock.unlock();
-        }
+    synchronized void disableDelay() {
+        disableCount.incrementAndGet();
+        notifyAll();
     }
 
     /** Ends the effect of one {@link #disableDelay}. */
@@ -114,18 +107,8 @@ final class BatchingSocketFactory extends SocketFactory {
         return createSocket(address, port);
     }
 
-    private void delay(long nanos) {
-        lock.lock();
-        try {
-            long remainingNanos = nanos;
-            while (remainingNanos > 0 && disableCount.get() == 0) {
-                remainingNanos = delayDisabled.awaitNanos(remainingNanos);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } finally {
-            lock.unlock();
-        }
+    private synchronized void delay(long nanos) {
+        Threads.runUntilInterrupted(() -> Monitors.await(this, Duration.ofNanos(nanos), () -> disableCount.get() != 0));
     }
 
     private final class BatchingInputStream extends FilterInputStream {

@@ -1,7 +1,6 @@
 package io.aion.send.transfer;
 
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
@@ -23,8 +22,6 @@ public final class Throttle {
 
     private static final double NANOS_PER_SECOND = 1e9;
 
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition stateChanged = lock.newCondition();
     private final Bucket kanbanBucket = new Bucket();
     /**
      * Counts the bytes of both kanban and files. Files wait for this bucket, whereas kanban wait for the kanban bucket.
@@ -57,26 +54,21 @@ public final class Throttle {
      *
      * @param newBytesPerSecond bytes per second; 0 for no limit
      */
-    public void setRateLimit(long newBytesPerSecond) {
+    public synchronized void setRateLimit(long newBytesPerSecond) {
         if (newBytesPerSecond == bytesPerSecond) {
             return;
         }
-        lock.lock();
-        try {
-            long now = System.nanoTime();
-            for (Bucket bucket : new Bucket[] {kanbanBucket, totalBucket}) {
-                if (bytesPerSecond == 0) {
-                    bucket.debtBytes = 0;
-                    bucket.refilledAtNanos = now;
-                } else {
-                    bucket.refill(now, bytesPerSecond);
-                }
+        long now = System.nanoTime();
+        for (Bucket bucket : new Bucket[] {kanbanBucket, totalBucket}) {
+            if (bytesPerSecond == 0) {
+                bucket.debtBytes = 0;
+                bucket.refilledAtNanos = now;
+            } else {
+                bucket.refill(now, bytesPerSecond);
             }
-            bytesPerSecond = newBytesPerSecond;
-            stateChanged.signalAll();
-        } finally {
-            lock.unlock();
         }
+        bytesPerSecond = newBytesPerSecond;
+        notifyAll();
     }
 
     /** Returns the limit in bytes per second, or 0 if there is none. */
@@ -90,14 +82,9 @@ public final class Throttle {
     }
 
     /** Releases all waiting threads when the connection ends. */
-    public void close() {
-        lock.lock();
-        try {
-            isOpen = false;
-            stateChanged.signalAll();
-        } finally {
-            lock.unlock();
-        }
+    public synchronized void close() {
+        isOpen = false;
+        notifyAll();
     }
 
     /** Waits until a kanban of this size may be sent. */
@@ -125,15 +112,12 @@ public final class Throttle {
     private void acquire(Bucket bucket, int bytes) {
         bucket.turnLock.lock();
         try {
-            lock.lock();
-            try {
+            synchronized (this) {
                 boolean timedOut = awaitCredit(bucket);
                 totalBucket.debtBytes += bytes;
                 if (bucket == kanbanBucket || timedOut) {
                     kanbanBucket.debtBytes += bytes;
                 }
-            } finally {
-                lock.unlock();
             }
         } finally {
             bucket.turnLock.unlock();
@@ -158,7 +142,8 @@ public final class Throttle {
                 return true;
             }
             try {
-                stateChanged.awaitNanos(
+                TimeUnit.NANOSECONDS.timedWait(
+                        this,
                         Math.min(remainingNanos, (long) (bucket.debtBytes * NANOS_PER_SECOND / bytesPerSecond) + 1));
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();

@@ -1,6 +1,7 @@
 package io.aion.broker.kubernetes;
 
 import io.aion.broker.runtime.PartialLines;
+import io.aion.threads.Monitors;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -14,14 +15,14 @@ final class LogBuffer extends OutputStream {
     /** The number of unread bytes above which the writer blocks. */
     private static final int CAPACITY_BYTES = 256 * 1024;
 
-    private final long timeoutNanos;
+    private final Duration timeout;
     private final ByteArrayOutputStream pending = new ByteArrayOutputStream();
     private boolean closed;
     /** The number of bytes that the previous call of {@link #takeAvailable} left in the buffer. */
     private int leftoverBytes;
 
     LogBuffer(Duration timeout) {
-        this.timeoutNanos = timeout.toNanos();
+        this.timeout = timeout;
     }
 
     @Override
@@ -31,12 +32,8 @@ final class LogBuffer extends OutputStream {
 
     @Override
     public synchronized void write(byte[] bytes, int offset, int length) throws IOException {
-        long deadline = System.nanoTime() + timeoutNanos;
         try {
-            while (pending.size() > CAPACITY_BYTES && !closed && System.nanoTime() < deadline) {
-                // Round the remaining nanoseconds up to milliseconds, because wait(0) would wait forever.
-                wait(1 + (deadline - System.nanoTime()) / 1_000_000);
-            }
+            Monitors.await(this, timeout, () -> pending.size() <= CAPACITY_BYTES || closed);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
