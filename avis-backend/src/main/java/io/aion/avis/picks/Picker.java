@@ -58,7 +58,8 @@ public final class Picker implements AutoCloseable {
     private final PickStore store;
     private final RuleTimeBudget budget = new RuleTimeBudget(System::nanoTime);
     private final Clock clock;
-    private final Thread thread = Thread.ofVirtual().name("picker").unstarted(this::run);
+    private final Thread thread =
+            Thread.ofVirtual().name("picker").unstarted(() -> Threads.runUntilInterrupted(this::run));
     /** Guarded by this. */
     private final Picks picks;
 
@@ -112,16 +113,12 @@ public final class Picker implements AutoCloseable {
         return new PickTime(clock.millis(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
     }
 
-    private void run() {
-        try {
-            load();
-            while (!closed) {
-                processNextBatch();
-            }
-            save();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+    private void run() throws InterruptedException {
+        load();
+        while (!closed) {
+            processNextBatch();
         }
+        save();
     }
 
     private void load() throws InterruptedException {

@@ -6,6 +6,7 @@ import io.aion.services.ServicesFile;
 import io.aion.services.split.Worker.MasterAddress;
 import io.aion.spring.WorkerReport;
 import io.aion.spring.programs.ProgramStore;
+import io.aion.threads.Threads;
 import java.io.IOException;
 import java.net.Socket;
 import java.security.SecureRandom;
@@ -81,7 +82,8 @@ public final class MasterLink implements AutoCloseable {
     private final long processId = new SecureRandom().nextLong();
 
     private final Semaphore wakeSignal = new Semaphore(0);
-    private final Thread thread = Thread.ofVirtual().name("master-link").unstarted(this::run);
+    private final Thread thread =
+            Thread.ofVirtual().name("master-link").unstarted(() -> Threads.runUntilInterrupted(this::run));
     private volatile @Nullable LinkCalls currentSession;
     /** The keys that the master has revoked; null until it has sent them on the current connection. */
     private volatile @Nullable List<String> revokedKeys;
@@ -198,19 +200,15 @@ public final class MasterLink implements AutoCloseable {
                 .toList();
     }
 
-    private void run() {
-        try {
-            while (!closed) {
-                Optional<String> master = masterChoice.master();
-                if (master.isEmpty()) {
-                    wakeSignal.acquire();
-                } else {
-                    connectAndRunSession(master.get());
-                    wakeSignal.tryAcquire(backoff.next().toMillis(), TimeUnit.MILLISECONDS);
-                }
+    private void run() throws InterruptedException {
+        while (!closed) {
+            Optional<String> master = masterChoice.master();
+            if (master.isEmpty()) {
+                wakeSignal.acquire();
+            } else {
+                connectAndRunSession(master.get());
+                wakeSignal.tryAcquire(backoff.next().toMillis(), TimeUnit.MILLISECONDS);
             }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
     }
 

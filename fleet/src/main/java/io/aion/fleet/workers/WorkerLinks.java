@@ -4,6 +4,7 @@ import io.aion.spring.CallerHeaders;
 import io.aion.spring.WorkerReport;
 import io.aion.spring.WorkerReport.Assignment;
 import io.aion.spring.WorkerReport.Roster;
+import io.aion.threads.Threads;
 import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;
@@ -48,7 +49,8 @@ public final class WorkerLinks implements AutoCloseable {
     private final Map<String, WorkerLink> linksByWorker = new HashMap<>();
     private final Map<String, DuplicateConnection> duplicates = new HashMap<>();
     private final Semaphore wakeSignal = new Semaphore(0);
-    private final Thread thread = Thread.ofVirtual().name("worker-links").unstarted(this::run);
+    private final Thread thread =
+            Thread.ofVirtual().name("worker-links").unstarted(() -> Threads.runUntilInterrupted(this::run));
 
     /**
      * A second connection under a worker's name, which was refused.
@@ -263,41 +265,37 @@ public final class WorkerLinks implements AutoCloseable {
         wakeSignal.release();
     }
 
-    private void run() {
+    private void run() throws InterruptedException {
         Roster lastRoster = null;
         long lastRosterNanos = 0;
         String lastError = "";
-        try {
-            while (true) {
-                wakeSignal.tryAcquire(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
-                wakeSignal.drainPermits();
-                Roster roster = buildRoster();
-                // A restarted service broker must learn the joined devices, even while no worker is connected.
-                boolean isResendDue = !roster.joined().isEmpty()
-                        && System.nanoTime() - lastRosterNanos
-                                > settings.idleTimeout().toNanos();
-                // Report nothing while the list of trusted devices is damaged, because all workers would seem removed.
-                // Also skip an unchanged roster without connected workers.
-                if (!devices.loadError().isEmpty()
-                        || (roster.connected().isEmpty() && roster.equals(lastRoster) && !isResendDue)) {
-                    continue;
-                }
-                try {
-                    deliverParts(roster, broker.reportRoster(roster));
-                    lastRoster = roster;
-                    lastRosterNanos = System.nanoTime();
-                    lastError = "";
-                } catch (IOException | RuntimeException e) {
-                    if (!roster.connected().isEmpty() && !lastError.equals(e.toString())) {
-                        lastError = e.toString();
-                        LOG.warn("cannot send configurations to workers for now: {}", e.getMessage());
-                    }
-                }
-                // This comes after the roster, because any message tells a new worker that it is registered.
-                deliverRevokedKeys(roster, devices.revokedKeys());
+        while (true) {
+            wakeSignal.tryAcquire(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+            wakeSignal.drainPermits();
+            Roster roster = buildRoster();
+            // A restarted service broker must learn the joined devices, even while no worker is connected.
+            boolean isResendDue = !roster.joined().isEmpty()
+                    && System.nanoTime() - lastRosterNanos
+                            > settings.idleTimeout().toNanos();
+            // Report nothing while the list of trusted devices is damaged, because all workers would seem removed.
+            // Also skip an unchanged roster without connected workers.
+            if (!devices.loadError().isEmpty()
+                    || (roster.connected().isEmpty() && roster.equals(lastRoster) && !isResendDue)) {
+                continue;
             }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+            try {
+                deliverParts(roster, broker.reportRoster(roster));
+                lastRoster = roster;
+                lastRosterNanos = System.nanoTime();
+                lastError = "";
+            } catch (IOException | RuntimeException e) {
+                if (!roster.connected().isEmpty() && !lastError.equals(e.toString())) {
+                    lastError = e.toString();
+                    LOG.warn("cannot send configurations to workers for now: {}", e.getMessage());
+                }
+            }
+            // This comes after the roster, because any message tells a new worker that it is registered.
+            deliverRevokedKeys(roster, devices.revokedKeys());
         }
     }
 

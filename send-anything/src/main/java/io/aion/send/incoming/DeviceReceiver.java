@@ -10,6 +10,7 @@ import io.aion.send.protocol.FrameSocket;
 import io.aion.send.protocol.ReverseConnections;
 import io.aion.send.transfer.Transfers;
 import io.aion.spring.SerialScheduler;
+import io.aion.threads.Threads;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -250,7 +251,7 @@ public final class DeviceReceiver implements AutoCloseable {
             ConnectionFaults.closeQuietly(socket);
         }
         reverseDialers.close();
-        drainConnections();
+        Threads.runUntilInterrupted(this::drainConnections);
         connections.forEach(IncomingConnection::close);
         context.fileStore().close();
         context.publishers().close();
@@ -261,27 +262,22 @@ public final class DeviceReceiver implements AutoCloseable {
      * Waits until the senders have an answer for each received kanban. A sender would resend an unanswered kanban after
      * the restart, which creates a duplicate if RabbitMQ already has that kanban.
      */
-    private void drainConnections() {
+    private void drainConnections() throws InterruptedException {
         long deadline = System.nanoTime() + DRAIN_TIMEOUT.toNanos();
         List<IncomingConnection> draining =
                 connections.stream().filter(IncomingConnection::startDraining).toList();
-        try {
-            while (deadline - System.nanoTime() > 0 && !draining.stream().allMatch(IncomingConnection::isClosed)) {
-                int unansweredBefore = countUnanswered(draining);
-                long nacksBefore = context.publishers().nackCount();
-                long roundEnd =
-                        System.nanoTime() + Math.min(deadline - System.nanoTime(), DRAIN_STALL_TIMEOUT.toNanos());
-                for (IncomingConnection connection : draining) {
-                    connection.awaitClosed(Duration.ofNanos(roundEnd - System.nanoTime()));
-                }
-                // Give up if a round made no progress while RabbitMQ was unreachable or a full queue rejected messages.
-                boolean isStalled = !rabbitmq.isOpen() || context.publishers().nackCount() > nacksBefore;
-                if (unansweredBefore == 0 || (isStalled && countUnanswered(draining) >= unansweredBefore)) {
-                    return;
-                }
+        while (deadline - System.nanoTime() > 0 && !draining.stream().allMatch(IncomingConnection::isClosed)) {
+            int unansweredBefore = countUnanswered(draining);
+            long nacksBefore = context.publishers().nackCount();
+            long roundEnd = System.nanoTime() + Math.min(deadline - System.nanoTime(), DRAIN_STALL_TIMEOUT.toNanos());
+            for (IncomingConnection connection : draining) {
+                connection.awaitClosed(Duration.ofNanos(roundEnd - System.nanoTime()));
             }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+            // Give up if a round made no progress while RabbitMQ was unreachable or a full queue rejected messages.
+            boolean isStalled = !rabbitmq.isOpen() || context.publishers().nackCount() > nacksBefore;
+            if (unansweredBefore == 0 || (isStalled && countUnanswered(draining) >= unansweredBefore)) {
+                return;
+            }
         }
     }
 

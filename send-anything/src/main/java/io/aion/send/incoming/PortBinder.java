@@ -1,6 +1,7 @@
 package io.aion.send.incoming;
 
 import io.aion.messaging.connection.Backoff;
+import io.aion.threads.Threads;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -61,15 +62,13 @@ final class PortBinder {
      * @param addressPolicy returns the reason why listening on an address is forbidden, or an empty string if it is allowed
      */
     void open(Function<InetAddress, String> addressPolicy, PortServer portServer) {
-        Thread.ofVirtual().name("port-" + endpoint.port()).start(() -> {
-            try {
-                while (!isClosed() && !tryBind(addressPolicy, portServer)) {
-                    closed.await(backoff.next().toMillis(), TimeUnit.MILLISECONDS);
-                }
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
-        });
+        Thread.ofVirtual()
+                .name("port-" + endpoint.port())
+                .start(() -> Threads.runUntilInterrupted(() -> {
+                    while (!isClosed() && !tryBind(addressPolicy, portServer)) {
+                        closed.await(backoff.next().toMillis(), TimeUnit.MILLISECONDS);
+                    }
+                }));
     }
 
     /** Makes one attempt, and returns whether it succeeded. */

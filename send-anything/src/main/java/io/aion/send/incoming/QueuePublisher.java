@@ -10,6 +10,7 @@ import io.aion.send.plan.IncomingRoute;
 import io.aion.send.protocol.Frame;
 import io.aion.send.protocol.MessagePropertiesCodec;
 import io.aion.services.Microservice;
+import io.aion.threads.Threads;
 import io.aion.topology.Names;
 import java.time.Clock;
 import java.time.Duration;
@@ -123,8 +124,9 @@ final class QueuePublisher implements AutoCloseable {
         this.logSender = logSender;
         this.clock = clock;
         this.maxRecentIds = maxRecentIds;
-        thread =
-                Thread.ofVirtual().name("publisher-" + senderName + "-" + queue).start(this::run);
+        thread = Thread.ofVirtual()
+                .name("publisher-" + senderName + "-" + queue)
+                .start(() -> Threads.runUntilInterrupted(this::run));
     }
 
     /**
@@ -172,13 +174,9 @@ final class QueuePublisher implements AutoCloseable {
         return targetSender.stats().nacked();
     }
 
-    private void run() {
-        try {
-            while (!closed) {
-                handle(backlog.take());
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+    private void run() throws InterruptedException {
+        while (!closed) {
+            handle(backlog.take());
         }
     }
 

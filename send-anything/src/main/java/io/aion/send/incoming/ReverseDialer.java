@@ -8,6 +8,7 @@ import io.aion.send.protocol.Frame;
 import io.aion.send.protocol.FrameSocket;
 import io.aion.send.protocol.ProtocolViolationException;
 import io.aion.services.Device;
+import io.aion.threads.Threads;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
@@ -80,19 +81,15 @@ final class ReverseDialer implements AutoCloseable {
         this.handler = handler;
         ownGreeting = new Frame.Hello(Frame.MIN_VERSION, ownName, device.name(), Frame.MAX_VERSION, processId);
         backoff = new Backoff(INITIAL_BACKOFF, settings.maxBackoff(), 2);
-        Thread.ofVirtual().name("reverse-dial-" + device.name()).start(this::run);
+        Thread.ofVirtual().name("reverse-dial-" + device.name()).start(() -> Threads.runUntilInterrupted(this::run));
     }
 
-    private void run() {
-        try {
-            Duration delay;
-            do {
-                freeSlots.acquire();
-                delay = dial();
-            } while (!closed.await(delay.toMillis(), TimeUnit.MILLISECONDS));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+    private void run() throws InterruptedException {
+        Duration delay;
+        do {
+            freeSlots.acquire();
+            delay = dial();
+        } while (!closed.await(delay.toMillis(), TimeUnit.MILLISECONDS));
     }
 
     /** Opens a connection and waits until the peer uses it. Returns the delay before the next connection. */

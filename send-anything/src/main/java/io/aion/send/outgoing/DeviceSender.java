@@ -7,6 +7,7 @@ import io.aion.send.plan.Peer;
 import io.aion.send.protocol.DeviceConnection;
 import io.aion.send.protocol.DeviceRefusedException;
 import io.aion.send.protocol.FrameSocket;
+import io.aion.threads.Threads;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.OptionalLong;
@@ -75,7 +76,9 @@ final class DeviceSender implements AutoCloseable {
         cancellation = new TransferCancellation(context, queueLock);
         this.onAccepted = onAccepted;
         backoff = new Backoff(INITIAL_BACKOFF, context.settings().maxBackoff(), 2);
-        thread = Thread.ofVirtual().name("send-to-" + peer.name()).unstarted(this::run);
+        thread = Thread.ofVirtual()
+                .name("send-to-" + peer.name())
+                .unstarted(() -> Threads.runUntilInterrupted(this::run));
     }
 
     void start() {
@@ -120,25 +123,21 @@ final class DeviceSender implements AutoCloseable {
         return cancellation.cancel(kanbanId);
     }
 
-    private void run() {
-        try {
-            do {
-                try {
-                    if (pauseSwitch.awaitResume()) {
-                        connectionError = NOT_CONNECTED_REASON;
-                        backoff.reset();
-                    }
-                    if (!pauseSwitch.isStopped()) {
-                        connectAndSend();
-                    }
-                } catch (IOException | RuntimeException e) {
-                    hasPeerResponded |= e instanceof DeviceRefusedException;
-                    reportError(ConnectionFaults.describe(e));
+    private void run() throws InterruptedException {
+        do {
+            try {
+                if (pauseSwitch.awaitResume()) {
+                    connectionError = NOT_CONNECTED_REASON;
+                    backoff.reset();
                 }
-            } while (!awaitBackoff());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+                if (!pauseSwitch.isStopped()) {
+                    connectAndSend();
+                }
+            } catch (IOException | RuntimeException e) {
+                hasPeerResponded |= e instanceof DeviceRefusedException;
+                reportError(ConnectionFaults.describe(e));
+            }
+        } while (!awaitBackoff());
     }
 
     /** Waits for the backoff delay, and returns whether the sender was closed. */

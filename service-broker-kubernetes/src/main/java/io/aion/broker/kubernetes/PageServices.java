@@ -49,7 +49,8 @@ final class PageServices implements PublishedPorts {
     private final DesiredState desiredState;
     private final BooleanSupplier isLeader;
     private final Semaphore changeSignal = new Semaphore(0);
-    private final Thread thread = Thread.ofVirtual().name("page-services").unstarted(this::run);
+    private final Thread thread =
+            Thread.ofVirtual().name("page-services").unstarted(() -> Threads.runUntilInterrupted(this::run));
     private volatile Map<String, String> refusedPages = Map.of();
 
     private PageServices(
@@ -87,21 +88,17 @@ final class PageServices implements PublishedPorts {
         return refusedPages;
     }
 
-    private void run() {
+    private void run() throws InterruptedException {
         Map<String, String> previousFailures = Map.of();
-        try {
-            while (true) {
-                Map<String, String> failures = reconcile();
-                if (!failures.equals(previousFailures)) {
-                    failures.forEach((page, reason) -> LOG.warn("page {} can't be reached. {}", page, reason));
-                }
-                previousFailures = failures;
-                if (changeSignal.tryAcquire(RESYNC_PERIOD.toSeconds(), TimeUnit.SECONDS)) {
-                    changeSignal.drainPermits();
-                }
+        while (true) {
+            Map<String, String> failures = reconcile();
+            if (!failures.equals(previousFailures)) {
+                failures.forEach((page, reason) -> LOG.warn("page {} can't be reached. {}", page, reason));
             }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+            previousFailures = failures;
+            if (changeSignal.tryAcquire(RESYNC_PERIOD.toSeconds(), TimeUnit.SECONDS)) {
+                changeSignal.drainPermits();
+            }
         }
     }
 

@@ -124,7 +124,7 @@ final class SpillPump {
         warnings = new DeduplicatingLogger(SpillPump.class, spill.packQueue());
         payloads = new Payloads(
                 spill.queue(), settings.home().root(), Cache.at(CacheSettings.NONE), CacheSettings.NONE, clock);
-        thread = Thread.ofVirtual().name(spill.packQueue()).unstarted(this::run);
+        thread = Thread.ofVirtual().name(spill.packQueue()).unstarted(() -> Threads.runUntilInterrupted(this::run));
     }
 
     void start() {
@@ -184,18 +184,14 @@ final class SpillPump {
         thread.interrupt();
     }
 
-    private void run() {
-        try {
-            while (!stopped) {
-                try {
-                    pumpUntilStopped(RabbitConnections.openUncachedChannel(connectionFactory));
-                } catch (IOException | RuntimeException | OutOfMemoryError e) {
-                    warnings.warn(stopped ? List.of() : List.of(BrokerConnection.describe(e) + "; trying again"));
-                    Thread.sleep(RETRY_DELAY);
-                }
+    private void run() throws InterruptedException {
+        while (!stopped) {
+            try {
+                pumpUntilStopped(RabbitConnections.openUncachedChannel(connectionFactory));
+            } catch (IOException | RuntimeException | OutOfMemoryError e) {
+                warnings.warn(stopped ? List.of() : List.of(BrokerConnection.describe(e) + "; trying again"));
+                Thread.sleep(RETRY_DELAY);
             }
-        } catch (InterruptedException e) {
-            // The pump was stopped.
         }
     }
 

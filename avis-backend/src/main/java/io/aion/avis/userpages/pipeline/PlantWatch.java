@@ -5,6 +5,7 @@ import io.aion.services.SourceGraph;
 import io.aion.spring.DeviceTrouble;
 import io.aion.spring.PipelineTrouble;
 import io.aion.spring.TroubleReader;
+import io.aion.threads.Threads;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -162,7 +163,7 @@ public final class PlantWatch implements AutoCloseable {
 
     private void run() {
         // Use a second thread, so that a slow health check delays no alarm.
-        Thread healthPoller = Thread.startVirtualThread(this::pollHealth);
+        Thread healthPoller = Thread.startVirtualThread(() -> Threads.runUntilInterrupted(this::pollHealth));
         try {
             while (continueOrStopPolling()) {
                 pollAlarms();
@@ -193,24 +194,20 @@ public final class PlantWatch implements AutoCloseable {
         }
     }
 
-    private void pollHealth() {
-        try {
-            for (List<DeviceTrouble> allTroubles = troubleReader.read();
-                    !Thread.interrupted();
-                    allTroubles = troubleReader.read()) {
-                // Keep only this device's own alerts. The others name the worker device that they concern.
-                troubles = allTroubles.stream()
-                        .filter(trouble -> trouble.worker().isEmpty())
-                        .toList();
-                try {
-                    runningSince = calls.runningSince();
-                } catch (ErrorResponseException e) {
-                    runningSince = Map.of();
-                }
-                Thread.sleep(HEALTH_POLL_INTERVAL);
+    private void pollHealth() throws InterruptedException {
+        for (List<DeviceTrouble> allTroubles = troubleReader.read();
+                !Thread.interrupted();
+                allTroubles = troubleReader.read()) {
+            // Keep only this device's own alerts. The others name the worker device that they concern.
+            troubles = allTroubles.stream()
+                    .filter(trouble -> trouble.worker().isEmpty())
+                    .toList();
+            try {
+                runningSince = calls.runningSince();
+            } catch (ErrorResponseException e) {
+                runningSince = Map.of();
             }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+            Thread.sleep(HEALTH_POLL_INTERVAL);
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.aion.avis.userpages.pipeline;
 
 import io.aion.spring.ServiceResponse;
+import io.aion.threads.Threads;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -90,8 +91,9 @@ public final class TopicWatches implements AutoCloseable {
         }
 
         private void run() {
-            Thread listener =
-                    Thread.ofVirtual().name("page topic events " + topic).start(this::listen);
+            Thread listener = Thread.ofVirtual()
+                    .name("page topic events " + topic)
+                    .start(() -> Threads.runUntilInterrupted(this::listen));
             try {
                 while (continueOrRemove(this)) {
                     readTrigger.drainPermits();
@@ -119,14 +121,10 @@ public final class TopicWatches implements AutoCloseable {
             }
         }
 
-        private void listen() {
-            try {
-                while (true) {
-                    listenOnce();
-                    Thread.sleep(POLL_INTERVAL);
-                }
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
+        private void listen() throws InterruptedException {
+            while (true) {
+                listenOnce();
+                Thread.sleep(POLL_INTERVAL);
             }
         }
 
