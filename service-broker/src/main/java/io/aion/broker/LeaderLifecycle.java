@@ -34,7 +34,7 @@ final class LeaderLifecycle implements SmartLifecycle {
             NamedQueuesReconciler namedQueues,
             DesiredFile servicesFile,
             DeadLetters deadLetters,
-            boolean shouldStopInstances) {
+            ServiceBrokerProperties properties) {
         this.leadership = leadership;
         this.instances = instances;
         this.runtime = runtime;
@@ -42,7 +42,7 @@ final class LeaderLifecycle implements SmartLifecycle {
         this.namedQueues = namedQueues;
         this.servicesFile = servicesFile;
         this.deadLetters = deadLetters;
-        this.shouldStopInstances = shouldStopInstances;
+        this.shouldStopInstances = properties.stopInstances();
     }
 
     @Override

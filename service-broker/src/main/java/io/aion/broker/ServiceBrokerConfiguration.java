@@ -116,6 +116,7 @@ import org.springframework.core.env.Environment;
     QueueController.class,
     BrokerFactsController.class,
     ClusterReporter.class,
+    LeaderLifecycle.class,
     StandbyInterceptor.class,
     BrokerProblems.class
 })
@@ -267,20 +268,6 @@ public class ServiceBrokerConfiguration {
     Workers workers(
             DesiredFile file, FleetStore store, TrialRunner trials, ServiceBrokerProperties properties, Clock clock) {
         return new Workers(file, store, TrialStarter.using(trials), properties.rolloutStep(), clock, System::nanoTime);
-    }
-
-    @Bean
-    LeaderLifecycle actingLifecycle(
-            Leadership leadership,
-            InstanceReconciler reconciler,
-            InstanceRuntime runtime,
-            TopologyReconciler topology,
-            DesiredFile file,
-            DeadLetters deadLetters,
-            NamedQueuesReconciler namedQueues,
-            ServiceBrokerProperties properties) {
-        return new LeaderLifecycle(
-                leadership, reconciler, runtime, topology, namedQueues, file, deadLetters, properties.stopInstances());
     }
 
     @Bean
