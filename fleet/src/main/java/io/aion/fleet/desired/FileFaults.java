@@ -112,7 +112,7 @@ final class FileFaults {
         return String.join("\n  ", faults.stream().map(Fault::toString).toList());
     }
 
-    private static List<Fault> error(String fileName, String message, String advice) {
+    static List<Fault> error(String fileName, String message, String advice) {
         return List.of(new Fault(Severity.ERROR, fileName, 1, 1, message, advice));
     }
 

@@ -2,7 +2,6 @@ package io.aion.fleet.desired;
 
 import io.aion.services.DevicePart;
 import io.aion.services.Fault;
-import io.aion.services.Fault.Severity;
 import io.aion.services.ProgramPins;
 import io.aion.services.parser.ServicesParser;
 import io.aion.services.split.LostWorkersCheck;
@@ -50,13 +49,10 @@ public final class ServicesText {
      */
     static SplitFile parse(byte[] content, String fileName, long maxBytes, FleetFacts fleet, ParsedFile inEffect) {
         if (content.length > maxBytes) {
-            return SplitFile.invalid(List.of(new Fault(
-                    Severity.ERROR,
+            return SplitFile.invalid(FileFaults.error(
                     fileName,
-                    1,
-                    1,
                     "the file has more than " + maxBytes + " bytes",
-                    "raise aion.service-broker.file-limit, or split the microservices across several devices")));
+                    "raise aion.service-broker.file-limit, or split the microservices across several devices"));
         }
         SplitFile split = ServicesSplitter.split(
                 content,

@@ -167,10 +167,7 @@ public final class FolderApplier {
     }
 
     private static Fault keptFileWarning(FileStep step) {
-        return new Fault(
-                Fault.Severity.WARNING,
-                "services.yml",
-                1,
+        return Fault.warning(
                 1,
                 step.file().path() + " was written or changed on the device, so AION does not overwrite or remove it",
                 step.action() == Action.KEEP

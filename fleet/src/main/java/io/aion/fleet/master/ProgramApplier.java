@@ -12,7 +12,6 @@ import io.aion.fleet.programs.ProgramSnapshots.PinnedText;
 import io.aion.fleet.rollout.RolloutMessages;
 import io.aion.services.DevicePart;
 import io.aion.services.Fault;
-import io.aion.services.Fault.Severity;
 import io.aion.services.ProgramFolders;
 import io.aion.services.ProgramPins;
 import java.util.Collection;
@@ -107,10 +106,7 @@ public final class ProgramApplier {
         List<String> names = workers.namesWithUnknownParts();
         return names.isEmpty()
                 ? List.of()
-                : List.of(new Fault(
-                        Severity.WARNING,
-                        "services.yml",
-                        1,
+                : List.of(Fault.warning(
                         1,
                         RolloutMessages.formatNames(names) + (names.size() == 1 ? " runs " : " run ")
                                 + WorkerHolds.UNKNOWN_PART_TEXT
