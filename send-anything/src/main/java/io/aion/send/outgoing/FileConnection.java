@@ -72,7 +72,7 @@ final class FileConnection implements AutoCloseable {
         Upload upload = new Upload(lastTransferId.incrementAndGet());
         uploads.put(upload.transferId, upload);
         if (closed) {
-            failAll();
+            close();
             throw new ConnectionEndedException(null);
         }
         return upload;
@@ -147,7 +147,7 @@ final class FileConnection implements AutoCloseable {
             LOG.debug("the file transfer connection has ended: {}", e.toString());
             kanbanSocket.close();
         } finally {
-            failAll();
+            close();
         }
     }
 
@@ -159,7 +159,8 @@ final class FileConnection implements AutoCloseable {
         }
     }
 
-    private void failAll() {
+    @Override
+    public void close() {
         closed = true;
         socket.close();
         for (Upload upload : uploads.values()) {
@@ -168,10 +169,5 @@ final class FileConnection implements AutoCloseable {
                 upload.result.completeExceptionally(new ConnectionEndedException(null));
             }
         }
-    }
-
-    @Override
-    public void close() {
-        failAll();
     }
 }

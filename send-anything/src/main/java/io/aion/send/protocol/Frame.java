@@ -77,22 +77,7 @@ public sealed interface Frame {
             byte[] body,
             boolean hasPaths,
             String fileOwner)
-            implements Frame {
-
-        KanbanMessage withPaths(boolean newHasPaths, String newFileOwner) {
-            return new KanbanMessage(
-                    sequence,
-                    queue,
-                    service,
-                    instanceNumber,
-                    routedByKey,
-                    connectionKey,
-                    properties,
-                    body,
-                    newHasPaths,
-                    newFileOwner);
-        }
-    }
+            implements Frame {}
 
     /**
      * Announces the files of a kanban. The kanban follows once they are stored.

@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import java.util.Map;
 
 /** Encodes and decodes frames. A frame is a four-byte length, one byte for the kind, and the fields. */
 final class FrameCodec {
@@ -215,18 +216,19 @@ final class FrameCodec {
     }
 
     private static KanbanMessage readKanban(ByteBuffer in) throws ProtocolViolationException {
-        KanbanMessage message = new KanbanMessage(
-                in.getLong(),
-                FieldCodec.readText(in),
-                FieldCodec.readText(in),
-                in.getInt(),
-                in.get() != 0,
-                FieldCodec.readText(in),
-                FieldCodec.readTable(in),
-                FieldCodec.readBytes(in),
-                false,
-                "");
+        long sequence = in.getLong();
+        String queue = FieldCodec.readText(in);
+        String service = FieldCodec.readText(in);
+        int number = in.getInt();
+        boolean routedByKey = in.get() != 0;
+        String connectionKey = FieldCodec.readText(in);
+        Map<String, Object> properties = FieldCodec.readTable(in);
+        byte[] body = FieldCodec.readBytes(in);
         // Version 1 omits the last two fields: whether there are paths, and the owner of the files.
-        return in.hasRemaining() ? message.withPaths(in.get() != 0, FieldCodec.readText(in)) : message;
+        boolean isVersion1 = !in.hasRemaining();
+        boolean hasPaths = !isVersion1 && in.get() != 0;
+        String fileOwner = isVersion1 ? "" : FieldCodec.readText(in);
+        return new KanbanMessage(
+                sequence, queue, service, number, routedByKey, connectionKey, properties, body, hasPaths, fileOwner);
     }
 }

@@ -6,6 +6,7 @@ import java.util.Date;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Converts AMQP message properties to and from the map in a {@link Frame.KanbanMessage}. */
@@ -39,15 +40,16 @@ public final class MessagePropertiesCodec {
      */
     public static Map<String, @Nullable Object> pack(AMQP.BasicProperties properties) {
         Map<String, @Nullable Object> packed = new LinkedHashMap<>();
-        putIfNotNull(packed, CONTENT_TYPE, properties.getContentType());
-        putIfNotNull(packed, CONTENT_ENCODING, properties.getContentEncoding());
-        putIfNotNull(packed, PRIORITY, properties.getPriority());
-        putIfNotNull(packed, CORRELATION_ID, properties.getCorrelationId());
-        putIfNotNull(packed, REPLY_TO, properties.getReplyTo());
-        putIfNotNull(packed, MESSAGE_ID, properties.getMessageId());
-        putIfNotNull(packed, TIMESTAMP, properties.getTimestamp());
-        putIfNotNull(packed, TYPE, properties.getType());
-        putIfNotNull(packed, APP_ID, properties.getAppId());
+        packed.put(CONTENT_TYPE, properties.getContentType());
+        packed.put(CONTENT_ENCODING, properties.getContentEncoding());
+        packed.put(PRIORITY, properties.getPriority());
+        packed.put(CORRELATION_ID, properties.getCorrelationId());
+        packed.put(REPLY_TO, properties.getReplyTo());
+        packed.put(MESSAGE_ID, properties.getMessageId());
+        packed.put(TIMESTAMP, properties.getTimestamp());
+        packed.put(TYPE, properties.getType());
+        packed.put(APP_ID, properties.getAppId());
+        packed.values().removeIf(Objects::isNull);
         if (properties.getHeaders() != null) {
             Map<String, @Nullable Object> headers = new LinkedHashMap<>(properties.getHeaders());
             RoutingHeaders.removeFrom(headers);
@@ -88,12 +90,6 @@ public final class MessagePropertiesCodec {
                 .headers(headers)
                 .deliveryMode(PERSISTENT_DELIVERY_MODE)
                 .build();
-    }
-
-    private static void putIfNotNull(Map<String, @Nullable Object> packed, String name, @Nullable Object value) {
-        if (value != null) {
-            packed.put(name, value);
-        }
     }
 
     private static @Nullable String stringOrNull(Map<String, @Nullable Object> packed, String name) {
