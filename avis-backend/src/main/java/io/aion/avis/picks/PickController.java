@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.http.HttpStatus;
@@ -125,14 +126,10 @@ public final class PickController {
         updatePick(id, changes -> changes.mute(id, 0));
     }
 
-    /** Changes a pick, and returns whether the pick exists. */
-    private interface PickUpdate {
-        boolean apply(PickChanges changes);
-    }
-
-    private void updatePick(String id, PickUpdate change) {
+    /** Applies a change, which returns whether the pick exists. */
+    private void updatePick(String id, Predicate<PickChanges> change) {
         requireLoaded();
-        if (!picker.change(picks -> change.apply(picks.changes()))) {
+        if (!picker.change(picks -> change.test(picks.changes()))) {
             throw ProblemException.notFound(
                     "there is no pick (important log line) with the ID " + id + "; it may have expired");
         }

@@ -8,7 +8,6 @@ import io.aion.programs.ContentHash;
 import io.aion.send.protocol.MessagePropertiesCodec;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -111,12 +110,9 @@ final class RedeliveryMemory {
             return "";
         }
         String hash = contentHash(queue, delivery);
-        for (Iterator<Map.Entry<String, String>> iterator =
-                        contentHashById.entrySet().iterator();
-                iterator.hasNext(); ) {
-            Map.Entry<String, String> entry = iterator.next();
+        for (Map.Entry<String, String> entry : contentHashById.entrySet()) {
             if (entry.getValue().equals(hash)) {
-                iterator.remove();
+                contentHashById.remove(entry.getKey());
                 return entry.getKey();
             }
         }

@@ -10,7 +10,7 @@ import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.dsl.Informable;
+import io.fabric8.kubernetes.client.dsl.MixedOperation;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import java.net.HttpURLConnection;
 import java.time.Duration;
@@ -50,26 +50,21 @@ final class ManagedCluster implements AutoCloseable {
         this.client = client;
         this.isLeader = isLeader;
         this.namespace = namespace;
-        String manager = Labels.AION;
-        deployments = startInformer(
-                client.apps().deployments().inNamespace(namespace).withLabel(Labels.MANAGED_BY, manager),
-                pageSize,
-                onChange);
-        jobs = startInformer(
-                client.batch().v1().jobs().inNamespace(namespace).withLabel(Labels.MANAGED_BY, manager),
-                pageSize,
-                onChange);
-        pods = startInformer(
-                client.pods().inNamespace(namespace).withLabel(Labels.MANAGED_BY, manager), pageSize, onChange);
-        services = startInformer(
-                client.services().inNamespace(namespace).withLabel(Labels.MANAGED_BY, manager), pageSize, onChange);
+        deployments = startInformer(client.apps().deployments(), pageSize, onChange);
+        jobs = startInformer(client.batch().v1().jobs(), pageSize, onChange);
+        pods = startInformer(client.pods(), pageSize, onChange);
+        services = startInformer(client.services(), pageSize, onChange);
     }
 
-    private static <T extends HasMetadata> SharedIndexInformer<T> startInformer(
-            Informable<T> resources, int pageSize, Runnable onChange) {
+    private <T extends HasMetadata> SharedIndexInformer<T> startInformer(
+            MixedOperation<T, ?, ?> resources, int pageSize, Runnable onChange) {
         // A limit makes the API server read the initial list from etcd instead of its cache. The cache might still lack
         // objects that the previous leader created.
-        SharedIndexInformer<T> informer = resources.withLimit((long) pageSize).runnableInformer(0);
+        SharedIndexInformer<T> informer = resources
+                .inNamespace(namespace)
+                .withLabel(Labels.MANAGED_BY, Labels.AION)
+                .withLimit((long) pageSize)
+                .runnableInformer(0);
         informer.addEventHandler(new ChangeListener<>(onChange));
         // Returning true makes the informer retry after any failure.
         informer.exceptionHandler((started, error) -> true);

@@ -84,12 +84,7 @@ public final class ShownInstances {
         }
         int count = batchedBacklogs.kanbanCount(
                 facts.id().withoutCopy(), status.waitingCount().getAsInt());
-        return new InstanceFacts(
-                status.withState(status.state(), count),
-                facts.launch(),
-                facts.queue(),
-                facts.backlog(),
-                facts.isEvaluating());
+        return facts.withStatus(status.withState(status.state(), count));
     }
 
     /**
@@ -115,12 +110,7 @@ public final class ShownInstances {
                 expectsConsumer && readerState.timeWithoutConsumer().compareTo(CONNECT_TIMEOUT) >= 0
                         ? new InstanceState.NotConnected(readerState.reader().queue(), status.isUp())
                         : status.state();
-        return new InstanceFacts(
-                status.withState(state, waitingCount),
-                facts.launch(),
-                facts.queue(),
-                facts.backlog(),
-                facts.isEvaluating());
+        return facts.withStatus(status.withState(state, waitingCount));
     }
 
     List<InstanceView> views() {

@@ -22,7 +22,12 @@ public record InstanceFacts(
 
     /** Returns a copy with times converted from the planner's monotonic clock to wall-clock time. */
     public InstanceFacts toWallClock(UnaryOperator<Instant> convert) {
-        return new InstanceFacts(status.toWallClock(convert), launch, queue, backlog, isEvaluating);
+        return withStatus(status.toWallClock(convert));
+    }
+
+    /** Returns a copy with another status. */
+    public InstanceFacts withStatus(InstanceStatus newStatus) {
+        return new InstanceFacts(newStatus, launch, queue, backlog, isEvaluating);
     }
 
     /** Returns whether the instance is a rule, which runs inside AION and has neither a process nor a pod. */

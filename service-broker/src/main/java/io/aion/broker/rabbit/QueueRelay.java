@@ -194,11 +194,9 @@ final class QueueRelay implements AutoCloseable {
     }
 
     private static Channel openChannel(Connection connection) throws IOException {
-        Channel channel = connection.createChannel();
-        if (channel == null) {
-            throw new IOException("RabbitMQ allows no more channels on this connection");
-        }
-        return channel;
+        return connection
+                .openChannel()
+                .orElseThrow(() -> new IOException("RabbitMQ allows no more channels on this connection"));
     }
 
     private static void abort(@Nullable Connection connection) {

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -155,25 +156,20 @@ final class ProcessTable {
      */
     static List<ProcessInfo> processesOfRun(String runId, long leaderPid) {
         List<ProcessInfo> processes = liveProcesses();
-        Map<Long, Boolean> isMarkedByPid = new HashMap<>();
+        Set<ProcessInfo> marked =
+                processes.stream().filter(info -> hasMarker(info.pid(), runId)).collect(Collectors.toSet());
         Set<Long> sessions = new HashSet<>(Set.of(leaderPid));
         long ownSession =
                 find(ProcessHandle.current().pid()).map(ProcessInfo::sessionId).orElse(0L);
-        for (ProcessInfo info : processes) {
-            boolean isMarked = hasMarker(info.pid(), runId);
-            isMarkedByPid.put(info.pid(), isMarked);
+        for (ProcessInfo info : marked) {
             // Count only sessions whose leader belongs to the run.
-            if (isMarked && info.sessionId() == info.pid() && info.sessionId() != ownSession) {
+            if (info.sessionId() == info.pid() && info.sessionId() != ownSession) {
                 sessions.add(info.sessionId());
             }
         }
-        List<ProcessInfo> members = new ArrayList<>();
-        for (ProcessInfo info : processes) {
-            if (isMarkedByPid.getOrDefault(info.pid(), false) || sessions.contains(info.sessionId())) {
-                members.add(info);
-            }
-        }
-        return members;
+        return processes.stream()
+                .filter(info -> marked.contains(info) || sessions.contains(info.sessionId()))
+                .toList();
     }
 
     private static List<ProcessInfo> liveProcesses() {

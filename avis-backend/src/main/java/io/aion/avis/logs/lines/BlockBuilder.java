@@ -99,8 +99,7 @@ public final class BlockBuilder {
     /** Returns the compressed lines. */
     public byte[] compress() {
         // The argument true omits the zlib header and checksum.
-        Deflater deflater = new Deflater(Deflater.BEST_SPEED, true);
-        try {
+        try (Deflater deflater = new Deflater(Deflater.BEST_SPEED, true)) {
             deflater.setInput(bytes.toByteArray());
             deflater.finish();
             ByteArrayOutputStream out = new ByteArrayOutputStream(bytes.size() / 4 + 64);
@@ -109,8 +108,6 @@ public final class BlockBuilder {
                 out.write(buffer, 0, deflater.deflate(buffer));
             }
             return out.toByteArray();
-        } finally {
-            deflater.end();
         }
     }
 

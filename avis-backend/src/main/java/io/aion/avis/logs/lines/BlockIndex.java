@@ -2,7 +2,6 @@ package io.aion.avis.logs.lines;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -11,6 +10,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * An in-memory index of all stored log blocks, by service. The index lets queries skip blocks that can't match.
@@ -116,8 +116,7 @@ public final class BlockIndex {
      * @return that time, or the newest arrival time if no block is old enough; empty if there are no blocks
      */
     public synchronized Optional<Long> trustedTime(Duration minGap) {
-        List<Long> arrivalTimes = blocksByService.values().stream()
-                .flatMap(entry -> entry.byId.values().stream())
+        List<Long> arrivalTimes = allBlocks()
                 .map(Block::arrivedAt)
                 .sorted(Comparator.reverseOrder())
                 .toList();
@@ -129,12 +128,10 @@ public final class BlockIndex {
 
     /** Returns the non-empty blocks that match, ordered by their last line, newest first. */
     public synchronized List<Block> find(Predicate<Block> filter) {
-        List<Block> found = new ArrayList<>();
-        for (ServiceBlocks entry : blocksByService.values()) {
-            collect(entry.byId.values(), filter, found);
-        }
-        found.sort(Comparator.comparingLong(Block::lastSequence).reversed());
-        return found;
+        return allBlocks()
+                .filter(block -> block.lineCount() > 0 && filter.test(block))
+                .sorted(Comparator.comparingLong(Block::lastSequence).reversed())
+                .toList();
     }
 
     /**
@@ -150,9 +147,9 @@ public final class BlockIndex {
         NavigableMap<Long, Block> candidates = isNewer
                 ? entry.byId.tailMap(id, false)
                 : entry.byId.headMap(id, false).descendingMap();
-        List<Block> found = new ArrayList<>();
-        collect(candidates.values(), block -> true, found);
-        return found;
+        return candidates.values().stream()
+                .filter(block -> block.lineCount() > 0)
+                .toList();
     }
 
     /** Returns the block with this id, unless it is empty. */
@@ -163,12 +160,8 @@ public final class BlockIndex {
                 .findFirst();
     }
 
-    private static void collect(Collection<Block> blocks, Predicate<Block> filter, List<Block> out) {
-        for (Block block : blocks) {
-            if (block.lineCount() > 0 && filter.test(block)) {
-                out.add(block);
-            }
-        }
+    private Stream<Block> allBlocks() {
+        return blocksByService.values().stream().flatMap(entry -> entry.byId.values().stream());
     }
 
     /** Returns the statistics of each service that has lines, sorted by name. */

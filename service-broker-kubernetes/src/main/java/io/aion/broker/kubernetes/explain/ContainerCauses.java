@@ -22,6 +22,9 @@ final class ContainerCauses {
 
     private static final int SIGKILL_EXIT_CODE = 128 + 9;
 
+    static final Comparator<Event> BY_TIME =
+            Comparator.comparing(event -> Objects.toString(event.getLastTimestamp(), ""));
+
     private final PodFacts facts;
     /** The instance's name, with which each message starts. */
     private final String instanceName;
@@ -96,8 +99,7 @@ final class ContainerCauses {
     }
 
     private Optional<Event> latestEvent(String reason) {
-        return eventsWithReason(reason)
-                .max(Comparator.comparing(event -> Objects.toString(event.getLastTimestamp(), "")));
+        return eventsWithReason(reason).max(BY_TIME);
     }
 
     private Stream<Event> eventsWithReason(String reason) {

@@ -94,7 +94,7 @@ public final class PodCauses {
     private Optional<Cause> diagnoseNotCreated() {
         Optional<String> failure = facts.deployment().flatMap(Containers::replicaFailure);
         return failure.or(() -> eventsWithReason("FailedCreate")
-                        .max(PodCauses::compareByTime)
+                        .max(ContainerCauses.BY_TIME)
                         .map(Event::getMessage))
                 .map(message -> RefusalCauses.diagnose(instanceName, message));
     }
@@ -194,10 +194,5 @@ public final class PodCauses {
         return pod.getStatus().getConditions().stream()
                 .anyMatch(condition -> condition.getType().equals(type)
                         && condition.getStatus().equals(status));
-    }
-
-    private static int compareByTime(Event first, Event second) {
-        return Comparator.<Event, String>comparing(event -> Objects.toString(event.getLastTimestamp(), ""))
-                .compare(first, second);
     }
 }
