@@ -12,8 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Semaphore;
-import org.springframework.context.event.ContextClosedEvent;
-import org.springframework.context.event.EventListener;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
@@ -38,11 +37,13 @@ public final class OutputController {
     private final InstanceReconciler instances;
     private final JsonMapper json;
     private final Semaphore readerPermits = new Semaphore(MAX_READERS);
-    private volatile boolean shuttingDown;
+    /** The streams end when it closes, so that they do not delay the shutdown. */
+    private final ConfigurableApplicationContext context;
 
-    public OutputController(InstanceReconciler instances, JsonMapper json) {
+    public OutputController(InstanceReconciler instances, JsonMapper json, ConfigurableApplicationContext context) {
         this.instances = instances;
         this.json = json;
+        this.context = context;
     }
 
     /**
@@ -93,7 +94,7 @@ public final class OutputController {
             out.write('\n');
             out.flush();
             long lastWriteNanos = System.nanoTime();
-            while (!shuttingDown) {
+            while (!context.isClosed()) {
                 boolean hadOutput = outputReaders.poll(output -> {
                     out.write(json.writeValueAsString(output).getBytes(StandardCharsets.UTF_8));
                     out.write('\n');
@@ -111,11 +112,5 @@ public final class OutputController {
         } finally {
             readerPermits.release();
         }
-    }
-
-    /** Ends the streams, so that they do not delay the shutdown. */
-    @EventListener
-    public void onContextClosed(ContextClosedEvent event) {
-        shuttingDown = true;
     }
 }

@@ -33,8 +33,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.context.event.ContextClosedEvent;
-import org.springframework.context.event.EventListener;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -73,7 +72,9 @@ public final class ServiceController {
     private final TopologyReconciler topology;
     private final NamedQueuesReconciler namedQueues;
     private final LogFollowers followers = new LogFollowers(MAX_FOLLOWERS, System::nanoTime);
-    private volatile boolean shuttingDown;
+    /** Followed logs end when it closes, so that they do not delay the shutdown. */
+    private final ConfigurableApplicationContext context;
+
     private final AionHome home;
 
     public ServiceController(
@@ -84,7 +85,9 @@ public final class ServiceController {
             Explainer explainer,
             TopologyReconciler topology,
             NamedQueuesReconciler namedQueues,
-            AionHome home) {
+            AionHome home,
+            ConfigurableApplicationContext context) {
+        this.context = context;
         this.home = home;
         this.file = file;
         this.reconciler = reconciler;
@@ -258,7 +261,7 @@ public final class ServiceController {
     }
 
     private boolean shouldKeepFollowing(LogFollowers.Follower follower) {
-        return !shuttingDown && !follower.isClosed() && follower.idleNanos() < IDLE_TIMEOUT.toNanos();
+        return !context.isClosed() && !follower.isClosed() && follower.idleNanos() < IDLE_TIMEOUT.toNanos();
     }
 
     /**
@@ -310,11 +313,5 @@ public final class ServiceController {
             LOG.debug("the instance's output is not available for streaming yet", e);
             return hadOutput;
         }
-    }
-
-    /** Ends all followed logs, so that they do not delay the shutdown. */
-    @EventListener
-    public void onContextClosed(ContextClosedEvent event) {
-        shuttingDown = true;
     }
 }

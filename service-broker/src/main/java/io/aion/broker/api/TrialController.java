@@ -14,8 +14,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.context.event.ContextClosedEvent;
-import org.springframework.context.event.EventListener;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestParam;
@@ -37,10 +36,12 @@ public final class TrialController {
 
     private final TrialRunner runner;
     private final Semaphore permit = new Semaphore(1);
-    private volatile boolean shuttingDown;
+    /** A dry run is cancelled when it closes, before the graceful shutdown waits for the run. */
+    private final ConfigurableApplicationContext context;
 
-    public TrialController(TrialRunner runner) {
+    public TrialController(TrialRunner runner, ConfigurableApplicationContext context) {
         this.runner = runner;
+        this.context = context;
     }
 
     /**
@@ -86,18 +87,12 @@ public final class TrialController {
         }
     }
 
-    /** Cancels a running dry run before the graceful shutdown waits for it. */
-    @EventListener
-    public void onContextClosed(ContextClosedEvent event) {
-        shuttingDown = true;
-    }
-
     /**
      * Sends an event. An empty event becomes a keep-alive line, because only a write reveals that the client has
      * disconnected.
      */
     private void send(String event, OutputStream out) throws IOException {
-        if (shuttingDown) {
+        if (context.isClosed()) {
             throw new IOException("AION is stopping");
         }
         out.write((event + "\n").getBytes(StandardCharsets.UTF_8));
