@@ -115,8 +115,8 @@ for (const locale of ["en", "ja"]) {
 
     test("on a phone, the shelving form fits in its row, and the trouble line opens in full", async ({ page }) => {
       await page.setViewportSize({ width: 360, height: 640 });
-      const troubles = Array.from({ length: 8 }, (_, index) => `plc-${index} can't reach its remote system`);
-      await page.routeWebSocket(/./, (socket) => socket.connectToServer().onMessage((message) => socket.send(String(message).replace(/"troubles":\[[^\]]*\]/, `"troubles":${JSON.stringify(troubles)}`))));
+      const troubles = Array.from({ length: 8 }, (_, index) => ({ code: "outage", subject: `plc-${index}`, text: `plc-${index} can't reach its remote system`, figures: {} }));
+      await page.routeWebSocket(/./, (socket) => socket.connectToServer().onMessage((message) => socket.send(String(message).replace(/"health":\[[^\]]*\]/, `"health":${JSON.stringify(troubles)}`))));
       await page.goto(office);
       await page.getByLabel(/Name|名前/).fill("wall-shift");
       await page.getByLabel(/Password|パスワード/).fill(PASSWORD);

@@ -133,7 +133,7 @@ export function Screen({ page }: { page: Page }) {
             {!showsHistory && (thing || hasAlarms || !isOnline) && <b>{thing ? escapeHidden(thing.name) : title}</b>}{" "}
             {isOnline && !trend && <span className="quiet">{words.screen.live(words.format.timeOfDay(now))}</span>}
           </p>
-          {isOnline && Boolean(show?.troubles?.length) && (
+          {isOnline && Boolean(show?.health?.length) && (
             <details className="quiet troubles">
               <summary>{escapeHidden(`AION: ${show?.health?.map(words.health.summary).join("; ")}`)}</summary>
             </details>

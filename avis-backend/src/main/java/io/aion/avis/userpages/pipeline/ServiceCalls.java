@@ -124,7 +124,8 @@ public final class ServiceCalls {
         long now = dependencies.clock().millis();
         Map<String, Long> starts = new HashMap<>();
         for (JsonNode run : get(SERVICE_BROKER, "/api/facts/service-broker").path("instances")) {
-            boolean isRunning = run.path("condition").asString().equals("RUNNING");
+            // During one machine's outage, a connector still reads its other machines.
+            boolean isRunning = run.path("condition").asString().matches("RUNNING|OUTAGE");
             long start = isRunning ? now - run.path("forMs").asLong() : Long.MAX_VALUE;
             starts.merge(run.path("service").asString(), start, Math::max);
         }

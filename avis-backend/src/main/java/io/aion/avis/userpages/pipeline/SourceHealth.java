@@ -119,8 +119,10 @@ public record SourceHealth(
                     .flatMap(name -> graph.file().microservice(name).stream())
                     .anyMatch(node -> !node.has(Trait.SOURCE) && !node.has(Trait.RAISES_ALARMS));
         }
+        // A removed microservice can still have dead letters and a backlog.
         boolean isAboutDevice = graph.file().microservice(trouble.subject()).isEmpty()
-                && !List.of(PipelineTrouble.DEAD, PipelineTrouble.PAGE).contains(trouble.kind());
+                && !List.of(PipelineTrouble.DEAD, PipelineTrouble.STUCK, PipelineTrouble.PAGE)
+                        .contains(trouble.kind());
         return isAboutDevice || trouble.kind() == PipelineTrouble.FULL || services.contains(trouble.subject());
     }
 

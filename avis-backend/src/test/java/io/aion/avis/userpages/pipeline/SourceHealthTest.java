@@ -184,6 +184,7 @@ class SourceHealthTest {
                         alert(PAGE, "page wall"),
                         alert(DEAD, "plc"),
                         alert(DEAD, "removed"),
+                        alert(PipelineTrouble.STUCK, "removed"),
                         alert(DEAD, "")))
                 .noneMatch(trouble -> health().concerns(trouble, List.of("plcs")));
     }
