@@ -42,6 +42,7 @@ def main(names: list[str]) -> bool:
             device, start = Device(Path(work)), time.monotonic()
             try:
                 run(device, report)
+                report.count("RabbitMQ's memory alarms", device.log().count("memory resource limit alarm set"), 0)
                 report.count("OutOfMemoryError in the log", device.log().count("OutOfMemoryError"), 0)
             except (OSError, RuntimeError, subprocess.SubprocessError) as error:
                 report.row("the case failed", error, is_met=False)

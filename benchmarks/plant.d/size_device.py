@@ -153,7 +153,8 @@ class Device:
         return sum(one.cpu_seconds for one in usages if one.name == "all-in-one"), sum(one.cpu_seconds for one in usages if one.name == "beam.smp")
 
     def log(self) -> str:
-        return (self._state / "log/all-in-one.log").read_text(errors="replace")
+        """Returns the logs of AION and its servers."""
+        return "".join(file.read_text(errors="replace") for file in self._state.glob("log/*.log"))
 
     def call(self, path: str, method: str = "GET", yaml: bytes | None = None) -> Any:
         """Calls AION's API. Raises OSError."""

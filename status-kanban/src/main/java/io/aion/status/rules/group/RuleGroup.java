@@ -97,6 +97,8 @@ public final class RuleGroup implements AutoCloseable {
         // shares.
         thread = Thread.ofPlatform()
                 .daemon()
+                // Each rule calls the next one directly, so a long chain needs a deep stack.
+                .stackSize((1024 + 8L * rules.size()) << 10)
                 .name("rules-" + rules.getFirst().folderName())
                 .unstarted(this::runUntilClosed);
         thread.start();
