@@ -113,13 +113,16 @@ public final class DeadLetters implements AutoCloseable {
     public synchronized List<ParkedKanban> list(Selection selection) throws IOException {
         List<HeldQueue> selected = refresh(selection.queues());
         List<Letter> listed = new ArrayList<>();
+        long totalBytes = 0;
         for (HeldQueue queue : selected) {
             int start = listed.size();
             long bytes = 0;
             for (Letter letter : select(queue, selection, settings.maxMessages())) {
                 listed.add(selection.isNewest() ? start : listed.size(), letter);
                 bytes += letter.bytes();
-                if (bytes >= settings.maxTotalBytes() / selected.size()) {
+                totalBytes += letter.bytes();
+                // Each queue has a guaranteed share, so that a large one can't keep the others from being listed.
+                if (bytes >= settings.maxTotalBytes() / selected.size() && totalBytes >= settings.maxTotalBytes()) {
                     break;
                 }
             }
