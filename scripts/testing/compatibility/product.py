@@ -44,7 +44,7 @@ def _options_in_code(project: Path) -> dict[str, list[set[str]]]:
     for name, source in sources.items():
         for command in re.findall(r"@Command\(\s*name = \"([\w-]+)\"", source):
             options[command] += below(name)
-        for group in re.findall(r"([\w-]+)\" ->\s*CommandGroup\.of", source):
+        for group in re.findall(r"\bgroup\(\s*\"(?:[\w-]+ )*([\w-]+)\"", source):
             options[group] += []
     return options
 

@@ -359,7 +359,7 @@ class DeadLettersTest {
     }
 
     @Test
-    void eachQueueOfAListGetsAnEqualShareOfTheByteLimit() throws Exception {
+    void aQueueGetsItsShareOfTheByteLimitAfterAnotherHasUsedItUp() throws Exception {
         try (DeadLetters limited = letters(100, 4L * body().length)) {
             for (int i = 0; i < 5; i++) {
                 channel.basicPublish("unrouted", "", properties("un" + i, Map.of()), body());
@@ -368,7 +368,7 @@ class DeadLettersTest {
             assertThat(limited.list("dead")).extracting(ParkedKanban::id).containsExactly("k0", "k1", "k2", "k3");
             assertThat(limited.list("unrouted", "dead"))
                     .extracting(ParkedKanban::id)
-                    .containsExactly("un0", "un1", "k0", "k1");
+                    .containsExactly("un0", "un1", "un2", "un3", "k0", "k1");
         }
     }
 
