@@ -40,6 +40,8 @@ final class HeldQueue extends DefaultConsumer {
     private static final long PREFETCH_BYTES = 16 << 20;
     /** A held message takes about 170 bytes of the heap, but 1 kB in RabbitMQ, which blocks all senders at 400 MB. */
     private static final int MAX_HELD = 50_000;
+    /** The count may never return, because RabbitMQ can drop requeued messages at the queue's limits. */
+    private static final long REQUEUE_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
     /** At that limit, reading resumes after this many removals, so that there are few subscriptions. */
     private static final int RESUME_STEP = 5_000;
 
@@ -203,11 +205,22 @@ final class HeldQueue extends DefaultConsumer {
     void release() {
         unsubscribe();
         Object version = getChannel().getConnection().getServerProperties().get("version");
-        try (Channel channel = getChannel()) {
-            copies.close();
-            if (!String.valueOf(version).startsWith("3.")) {
-                // Delivery tag 0 with `multiple` and `requeue` requeues all unacknowledged messages.
-                channel.basicNack(0, true, true);
+        long expectedCount;
+        try {
+            try (Channel channel = getChannel()) {
+                copies.close();
+                expectedCount = countReady() + receivedCount - removedCount;
+                if (!String.valueOf(version).startsWith("3.")) {
+                    // Delivery tag 0 with `multiple` and `requeue` requeues all unacknowledged messages.
+                    channel.basicNack(0, true, true);
+                }
+            }
+            // RabbitMQ requeues after it has closed the channel. A reader that came first would get the newer messages.
+            try (Channel channel = getChannel().getConnection().createChannel()) {
+                long deadlineNanos = System.nanoTime() + REQUEUE_TIMEOUT_NANOS;
+                while (channel.messageCount(source.name()) < expectedCount && System.nanoTime() - deadlineNanos < 0) {
+                    LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
+                }
             }
         } catch (IOException | TimeoutException | ShutdownSignalException e) {
             // The connection is closing anyway, which requeues the messages.
