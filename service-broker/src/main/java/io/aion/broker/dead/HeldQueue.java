@@ -40,7 +40,7 @@ final class HeldQueue extends DefaultConsumer {
     private static final long PREFETCH_BYTES = 16 << 20;
     /** A held message takes about 170 bytes of the heap, but 1 kB in RabbitMQ, which blocks all senders at 400 MB. */
     private static final int MAX_HELD = 50_000;
-    /** The count may never return, because RabbitMQ can drop requeued messages at the queue's limits. */
+    /** How long to wait for requeued messages. RabbitMQ may drop some at the queue's limits. */
     private static final long REQUEUE_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
     /** At that limit, reading resumes after this many removals, so that there are few subscriptions. */
     private static final int RESUME_STEP = 5_000;
@@ -199,8 +199,8 @@ final class HeldQueue extends DefaultConsumer {
 
     /**
      * Requeues all held messages at the head of the queue, in order. Since RabbitMQ 4.0, a nack does this without
-     * counting a failed delivery. In earlier versions, a nack moves the messages to the tail, so this method only
-     * closes the channel.
+     * counting a failed delivery. In earlier versions, a nack moves the messages to the tail, so this method closes
+     * the channel instead. Blocks for up to 5 s, until the messages are back in the queue.
      */
     void release() {
         unsubscribe();
@@ -223,7 +223,7 @@ final class HeldQueue extends DefaultConsumer {
                 }
             }
         } catch (IOException | TimeoutException | ShutdownSignalException e) {
-            // The connection is closing anyway, which requeues the messages.
+            // The queue is gone, or the channel is closed, which requeues the messages too.
         }
     }
 
