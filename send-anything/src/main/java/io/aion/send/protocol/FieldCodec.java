@@ -24,74 +24,56 @@ public final class FieldCodec {
 
     private FieldCodec() {}
 
-    static void writeText(DataOutputStream out, String text) throws IOException {
-        writeBytes(out, text.getBytes(StandardCharsets.UTF_8));
+    /** Writes the letter of a frame or of a header's type, then the fields. A field's Java type sets its format. */
+    static void write(DataOutputStream out, int letter, Object... fields) throws IOException {
+        out.writeByte(letter);
+        for (Object field : fields) {
+            writeField(out, field);
+        }
     }
 
-    static void writeBytes(DataOutputStream out, byte[] bytes) throws IOException {
-        out.writeInt(bytes.length);
-        out.write(bytes);
-    }
-
-    static void writeTable(DataOutputStream out, Map<?, ?> table) throws IOException {
-        out.writeInt(table.size());
-        for (Map.Entry<?, ?> entry : table.entrySet()) {
-            writeText(out, String.valueOf(entry.getKey()));
-            writeValue(out, entry.getValue());
+    private static void writeField(DataOutputStream out, Object field) throws IOException {
+        switch (field) {
+            case Boolean flag -> out.writeBoolean(flag);
+            case Integer number -> out.writeInt(number);
+            case Long number -> out.writeLong(number);
+            case Double number -> out.writeDouble(number);
+            case String text -> writeField(out, text.getBytes(StandardCharsets.UTF_8));
+            case byte[] bytes -> {
+                out.writeInt(bytes.length);
+                out.write(bytes);
+            }
+            case Map<?, ?> table -> {
+                out.writeInt(table.size());
+                for (Map.Entry<?, ?> entry : table.entrySet()) {
+                    writeField(out, String.valueOf(entry.getKey()));
+                    writeValue(out, entry.getValue());
+                }
+            }
+            default -> throw new IllegalArgumentException("the protocol has no format for " + field.getClass());
         }
     }
 
     private static void writeValue(DataOutputStream out, @Nullable Object value) throws IOException {
         switch (value) {
-            case null -> out.writeByte('0');
-            case Boolean flag -> {
-                out.writeByte('B');
-                out.writeBoolean(flag);
-            }
-            case Long number -> {
-                out.writeByte('L');
-                out.writeLong(number);
-            }
-            case Double number -> {
-                out.writeByte('D');
-                out.writeDouble(number);
-            }
-            case Float number -> {
-                out.writeByte('D');
-                out.writeDouble(number);
-            }
-            case BigDecimal number -> {
-                out.writeByte('N');
-                writeText(out, number.toString());
-            }
-            case Number number -> {
-                out.writeByte('I');
-                out.writeInt(number.intValue());
-            }
-            case Date date -> {
-                out.writeByte('T');
-                out.writeLong(date.getTime());
-            }
-            case byte[] bytes -> {
-                out.writeByte('X');
-                writeBytes(out, bytes);
-            }
-            case Map<?, ?> table -> {
-                out.writeByte('M');
-                writeTable(out, table);
-            }
+            case null -> write(out, '0');
+            case Boolean flag -> write(out, 'B', flag);
+            case Long number -> write(out, 'L', number);
+            case Double number -> write(out, 'D', number);
+            case Float number -> write(out, 'D', number.doubleValue());
+            case BigDecimal number -> write(out, 'N', number.toString());
+            case Number number -> write(out, 'I', number.intValue());
+            case Date date -> write(out, 'T', date.getTime());
+            case byte[] bytes -> write(out, 'X', (Object) bytes);
+            case Map<?, ?> table -> write(out, 'M', table);
             case List<?> list -> {
-                out.writeByte('A');
-                out.writeInt(list.size());
+                write(out, 'A', list.size());
                 for (Object item : list) {
                     writeValue(out, item);
                 }
             }
-            default -> {
-                // This also covers the RabbitMQ client's LongString.
-                out.writeByte('S');
-                writeText(out, value.toString());
-            }
+            // This also covers the RabbitMQ client's LongString.
+            default -> write(out, 'S', value.toString());
         }
     }
 

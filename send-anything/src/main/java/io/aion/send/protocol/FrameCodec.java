@@ -1,5 +1,7 @@
 package io.aion.send.protocol;
 
+import static io.aion.send.protocol.FieldCodec.write;
+
 import io.aion.send.protocol.Frame.Accepted;
 import io.aion.send.protocol.Frame.Bye;
 import io.aion.send.protocol.Frame.Heartbeat;
@@ -63,86 +65,52 @@ final class FrameCodec {
     private static void encode(DataOutputStream out, Frame frame) throws IOException {
         switch (frame) {
             case Hello hello -> {
-                out.writeByte(HELLO);
-                out.writeInt(MAGIC);
-                out.writeInt(hello.minVersion());
-                FieldCodec.writeText(out, hello.from());
-                FieldCodec.writeText(out, hello.to());
-                out.writeInt(hello.maxVersion());
+                write(out, HELLO, MAGIC, hello.minVersion(), hello.from(), hello.to(), hello.maxVersion());
                 writeProcessId(out, hello.processId());
             }
             case Welcome welcome -> {
-                out.writeByte(WELCOME);
-                out.writeInt(welcome.version());
+                write(out, WELCOME, welcome.version());
                 writeProcessId(out, welcome.processId());
             }
-            case KanbanMessage message -> {
-                out.writeByte(KANBAN);
-                out.writeLong(message.sequence());
-                FieldCodec.writeText(out, message.queue());
-                FieldCodec.writeText(out, message.service());
-                out.writeInt(message.instanceNumber());
-                out.writeBoolean(message.routedByKey());
-                FieldCodec.writeText(out, message.connectionKey());
-                FieldCodec.writeTable(out, message.properties());
-                FieldCodec.writeBytes(out, message.body());
-                out.writeBoolean(message.hasPaths());
-                FieldCodec.writeText(out, message.fileOwner());
-            }
-            case Offer offer -> {
-                out.writeByte(OFFER);
-                out.writeLong(offer.transferId());
-                FieldCodec.writeText(out, offer.queue());
-                FieldCodec.writeText(out, offer.service());
-                out.writeInt(offer.instanceNumber());
-                out.writeBoolean(offer.routedByKey());
-                FieldCodec.writeText(out, offer.connectionKey());
-                FieldCodec.writeText(out, offer.kanbanId());
-                out.writeLong(offer.fingerprint());
-                out.writeLong(offer.totalBytes());
-                out.writeBoolean(offer.isPipelined());
-                FieldCodec.writeText(out, offer.flowId());
-                out.writeInt(offer.fileCount());
-            }
-            case Resume resume -> {
-                out.writeByte(RESUME);
-                out.writeLong(resume.transferId());
-                out.writeLong(resume.firstMissingChunk());
-            }
-            case Sent sent -> {
-                out.writeByte(SENT);
-                out.writeLong(sent.transferId());
-                out.writeLong(sent.chunkCount());
-            }
-            case Withdrawn withdrawn -> {
-                out.writeByte(WITHDRAWN);
-                out.writeLong(withdrawn.transferId());
-                FieldCodec.writeText(out, withdrawn.reason());
-            }
-            case Stored stored -> {
-                out.writeByte(STORED);
-                out.writeLong(stored.transferId());
-                FieldCodec.writeText(out, stored.owner());
-            }
-            case RetryLater retryLater -> {
-                out.writeByte(RETRY_LATER);
-                out.writeLong(retryLater.transferId());
-                FieldCodec.writeText(out, retryLater.reason());
-            }
-            case Accepted accepted -> {
-                out.writeByte(ACCEPTED);
-                out.writeLong(accepted.sequence());
-            }
-            case Refused refused -> {
-                out.writeByte(REFUSED);
-                out.writeLong(refused.sequence());
-                FieldCodec.writeText(out, refused.reason());
-            }
-            case Heartbeat() -> out.writeByte(HEARTBEAT);
-            case Bye bye -> {
-                out.writeByte(BYE);
-                FieldCodec.writeText(out, bye.reason());
-            }
+            case KanbanMessage message ->
+                write(
+                        out,
+                        KANBAN,
+                        message.sequence(),
+                        message.queue(),
+                        message.service(),
+                        message.instanceNumber(),
+                        message.routedByKey(),
+                        message.connectionKey(),
+                        message.properties(),
+                        message.body(),
+                        message.hasPaths(),
+                        message.fileOwner());
+            case Offer offer ->
+                write(
+                        out,
+                        OFFER,
+                        offer.transferId(),
+                        offer.queue(),
+                        offer.service(),
+                        offer.instanceNumber(),
+                        offer.routedByKey(),
+                        offer.connectionKey(),
+                        offer.kanbanId(),
+                        offer.fingerprint(),
+                        offer.totalBytes(),
+                        offer.isPipelined(),
+                        offer.flowId(),
+                        offer.fileCount());
+            case Resume(long transferId, long firstMissingChunk) -> write(out, RESUME, transferId, firstMissingChunk);
+            case Sent(long transferId, long chunkCount) -> write(out, SENT, transferId, chunkCount);
+            case Withdrawn(long transferId, String reason) -> write(out, WITHDRAWN, transferId, reason);
+            case Stored(long transferId, String owner) -> write(out, STORED, transferId, owner);
+            case RetryLater(long transferId, String reason) -> write(out, RETRY_LATER, transferId, reason);
+            case Accepted(long sequence) -> write(out, ACCEPTED, sequence);
+            case Refused(long sequence, String reason) -> write(out, REFUSED, sequence, reason);
+            case Heartbeat() -> write(out, HEARTBEAT);
+            case Bye(String reason) -> write(out, BYE, reason);
         }
     }
 
