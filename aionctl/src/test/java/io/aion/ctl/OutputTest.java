@@ -3,10 +3,12 @@ package io.aion.ctl;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.aion.ctl.json.Json;
 import io.aion.ctl.json.JsonReader;
 import io.aion.ctl.json.JsonWriter;
 import io.aion.ctl.json.YamlWriter;
 import io.aion.ctl.output.Table;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests aionctl's output formats: JSON, YAML and text tables. */
@@ -55,8 +57,10 @@ class OutputTest {
     @Test
     void aTableIsCutToTheWidth() {
         // ">" right-aligns a column. The argument of lines() is the terminal width.
-        Table table = new Table("NAME", "N>", "REASON");
-        table.addRow("load-watch", "12", "exited 1, three times in 20 s");
+        Table table = new Table(List.of(Json.NULL))
+                .column("NAME", _ -> "load-watch")
+                .column("N>", _ -> "12")
+                .column("REASON", _ -> "exited 1, three times in 20 s");
         assertThat(table.lines(30)).containsExactly("NAME         N  REASON", "load-watch  12  exited 1, thr…");
         assertThat(table.lines(1_000)).contains("load-watch  12  exited 1, three times in 20 s");
     }

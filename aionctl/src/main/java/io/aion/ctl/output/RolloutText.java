@@ -26,28 +26,27 @@ public final class RolloutText {
         }
         List<String> lines = new ArrayList<>(List.of(Table.printable(rollout.text("summary")), ""));
         // In a header, ">" right-aligns the column.
-        Table stepTable = new Table("STEP", "STATE", "SIZE>", "DEVICES");
-        for (Json step : rollout.items("steps")) {
-            String note = step.text("note");
-            stepTable.addRow(
-                    step.text("name"),
-                    step.text("state"),
-                    step.text("size"),
-                    joinNames(step.at("devices")) + (note.isEmpty() ? "" : " (" + note + ")"));
-        }
+        Table stepTable = new Table(rollout.items("steps"))
+                .column("STEP", "name")
+                .column("STATE", "state")
+                .column("SIZE>", "size")
+                .column(
+                        "DEVICES",
+                        step -> joinNames(step.at("devices"))
+                                + (step.text("note").isEmpty() ? "" : " (" + step.text("note") + ")"));
         lines.addAll(stepTable.lines(width));
-        Table metricTable = new Table("SERVICE", "FIGURE", "NOW>", "BEFORE>", "OTHERS>", "VERDICT");
         // "evidence" lists the compared metrics, and "figure" is a metric's name.
-        for (Json metric : rollout.items("evidence")) {
-            String reason = metric.text("reason");
-            metricTable.addRow(
-                    metric.text("microservice"),
-                    metric.text("figure").replace("givenUp", "failed"),
-                    formatMetric(metric, "now"),
-                    formatMetric(metric, "before"),
-                    formatMetric(metric, "others"),
-                    metric.at("worse").isTrue() ? "worse" + (reason.isEmpty() ? "" : ": " + reason) : "ok");
-        }
+        Table metricTable = new Table(rollout.items("evidence"))
+                .column("SERVICE", "microservice")
+                .column("FIGURE", metric -> metric.text("figure").replace("givenUp", "failed"))
+                .column("NOW>", metric -> formatMetric(metric, "now"))
+                .column("BEFORE>", metric -> formatMetric(metric, "before"))
+                .column("OTHERS>", metric -> formatMetric(metric, "others"))
+                .column(
+                        "VERDICT",
+                        metric -> metric.at("worse").isTrue()
+                                ? "worse" + (metric.text("reason").isEmpty() ? "" : ": " + metric.text("reason"))
+                                : "ok");
         if (!rollout.items("evidence").isEmpty()) {
             lines.add("");
             lines.addAll(metricTable.lines(width));

@@ -1,9 +1,10 @@
 package io.aion.ctl.output;
 
+import io.aion.ctl.json.Json;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.function.Function;
 
 /**
  * Formats a text table. To fit a width, it first truncates the last column, unless that column is right-aligned. It
@@ -13,26 +14,36 @@ public final class Table {
 
     private static final int MIN_COLUMN_WIDTH = 8;
 
-    private final List<String> headers;
+    private final List<Json> items;
+    private final List<String> headers = new ArrayList<>();
     private final List<List<String>> rows = new ArrayList<>();
 
+    /** Creates a table that has one row for each item, and no columns yet. */
+    public Table(List<Json> items) {
+        this.items = items;
+        items.forEach(_ -> rows.add(new ArrayList<>()));
+    }
+
+    /** Adds a column that shows a field of each item. */
+    public Table column(String header, String... path) {
+        return column(header, item -> item.text(path));
+    }
+
     /**
-     * Creates a table. A header that ends in {@code >} marks a right-aligned column. A header that ends in {@code !}
+     * Adds a column. A header that ends in {@code >} marks a right-aligned column. A header that ends in {@code !}
      * marks a fixed column, which is never truncated.
+     *
+     * @param cell called once for each item, from the first to the last
      */
-    public Table(String... headers) {
-        this.headers = new ArrayList<>(List.of(headers));
-    }
-
-    /** Adds a row, which must have one cell per column. */
-    public void addRow(String... cells) {
-        if (cells.length != headers.size()) {
-            throw new IllegalArgumentException(cells.length + " cells for " + headers.size() + " columns");
+    public Table column(String header, Function<Json, String> cell) {
+        headers.add(header);
+        for (int i = 0; i < items.size(); i++) {
+            rows.get(i).add(printable(cell.apply(items.get(i))));
         }
-        rows.add(new ArrayList<>(Stream.of(cells).map(Table::printable).toList()));
+        return this;
     }
 
-    /** Removes the given columns unless {@code condition} is true. Call it after adding the last row. */
+    /** Removes the given columns unless {@code condition} is true. */
     public Table keepColumnsIf(boolean condition, String... columns) {
         if (!condition) {
             for (String header : columns) {

@@ -169,27 +169,27 @@ public final class BoardView {
 
     private Table buildTable(List<Json> rows, int width) {
         // In a header, ">" right-aligns the column.
-        Table table = new Table(
-                "SERVICE", "NO>", "STATE", "IN>", "OUT>", "IN/S>", "OUT/S>", "P50 MS>", "P99 MS>", "WAITING>", "AGE>");
-        for (Json row : rows) {
-            // Parentheses in the IN column mark kanban that the instance consumed but did not report as handled.
-            table.addRow(
-                    row.text("service"),
-                    row.text("number"),
-                    instanceOf(row).text("state"),
-                    row.at("unreported").number(0) > 0 ? "(" + row.text("unreported") + ")" : row.text("in"),
-                    row.text("out"),
-                    formatRate(row.at("inRate")),
-                    formatRate(row.at("outRate")),
-                    TimeText.millis(row.at("hopP50Ms").number(Double.NaN)),
-                    TimeText.millis(row.at("hopP99Ms").number(Double.NaN)),
-                    orDash(row.at("waiting")),
-                    row.at("ageMs").isNull()
-                            ? "-"
-                            : TimeText.duration(
-                                    Duration.ofMillis((long) row.at("ageMs").number(0))));
-        }
-        return table.keepColumnsIf(width >= WIDE_TERMINAL_WIDTH, "IN>", "IN/S>")
+        return new Table(rows)
+                .column("SERVICE", "service")
+                .column("NO>", "number")
+                .column("STATE", row -> instanceOf(row).text("state"))
+                // Parentheses mark kanban that the instance consumed but did not report as handled.
+                .column(
+                        "IN>",
+                        row -> row.at("unreported").number(0) > 0 ? "(" + row.text("unreported") + ")" : row.text("in"))
+                .column("OUT>", "out")
+                .column("IN/S>", row -> formatRate(row.at("inRate")))
+                .column("OUT/S>", row -> formatRate(row.at("outRate")))
+                .column("P50 MS>", row -> TimeText.millis(row.at("hopP50Ms").number(Double.NaN)))
+                .column("P99 MS>", row -> TimeText.millis(row.at("hopP99Ms").number(Double.NaN)))
+                .column("WAITING>", row -> orDash(row.at("waiting")))
+                .column(
+                        "AGE>",
+                        row -> row.at("ageMs").isNull()
+                                ? "-"
+                                : TimeText.duration(
+                                        Duration.ofMillis((long) row.at("ageMs").number(0))))
+                .keepColumnsIf(width >= WIDE_TERMINAL_WIDTH, "IN>", "IN/S>")
                 .keepColumnsIf(width >= MEDIUM_TERMINAL_WIDTH, "STATE", "P50 MS>", "AGE>");
     }
 

@@ -97,8 +97,7 @@ class NarrowTerminalTest {
 
     @Test
     void charactersThatTakeTwoColumnsCountTwice() {
-        Table table = new Table("NAME", "REASON");
-        table.addRow("カメラ", "写真がありません");
+        Table table = new Table(List.of(Json.NULL)).column("NAME", _ -> "カメラ").column("REASON", _ -> "写真がありません");
         assertThat(table.lines(18)).isEqualTo(List.of("NAME    REASON", "カメラ  写真があ…"));
         assertThat(Table.truncate("日本語", 5)).isEqualTo("日本…");
     }

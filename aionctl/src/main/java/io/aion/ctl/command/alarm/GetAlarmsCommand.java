@@ -60,22 +60,23 @@ public final class GetAlarmsCommand extends ShowCommand {
 
     @Override
     protected List<String> formatLines(Json response, int width) {
-        Table table = new Table("DEVICE", "RULE", "VALUE", "STATE", "PRIORITY", "AGE", "SEEN", "TEXT");
         // "service" is the rule's name. "by" identifies the monitored value, for example by machine and tag.
-        for (Json alarm : response.items()) {
-            table.addRow(
-                    alarm.text("device"),
-                    alarm.text("service"),
-                    alarm.at("by").fields().values().stream()
-                            .map(Json::text)
-                            .reduce((machine, tag) -> machine + ", " + tag)
-                            .orElse("-"),
-                    alarm.text("state"),
-                    alarm.text("priority"),
-                    TimeText.age(alarm.text("since"), env().clock().instant()),
-                    acknowledgedBy(alarm.at("seen")),
-                    alarm.text("text") + shelvingNote(alarm.at("shelved")));
-        }
+        Table table = new Table(response.items())
+                .column("DEVICE", "device")
+                .column("RULE", "service")
+                .column(
+                        "VALUE",
+                        alarm -> alarm.at("by").fields().values().stream()
+                                .map(Json::text)
+                                .reduce((machine, tag) -> machine + ", " + tag)
+                                .orElse("-"))
+                .column("STATE", "state")
+                .column("PRIORITY", "priority")
+                .column(
+                        "AGE",
+                        alarm -> TimeText.age(alarm.text("since"), env().clock().instant()))
+                .column("SEEN", alarm -> acknowledgedBy(alarm.at("seen")))
+                .column("TEXT", alarm -> alarm.text("text") + shelvingNote(alarm.at("shelved")));
         List<String> lines = new ArrayList<>(
                 table.keepColumnsIf(!fleetResponses.isEmpty(), "DEVICE").linesOr("none is listed", width));
         coverage.forEach(rule -> lines.addAll(coverageLines(rule, width)));
@@ -91,10 +92,11 @@ public final class GetAlarmsCommand extends ShowCommand {
                 rule.at("checked").number(0),
                 rule.at("limits").number(0));
         List<String> lines = new ArrayList<>(List.of("", Table.printable(headline.strip())));
-        Table table = new Table("MACHINE", "TAG", "BLIND", "REASON");
-        for (Json item : rule.items("blind")) {
-            table.addRow(item.text("machine"), item.text("tag"), item.text("limits"), item.text("reason"));
-        }
+        Table table = new Table(rule.items("blind"))
+                .column("MACHINE", "machine")
+                .column("TAG", "tag")
+                .column("BLIND", "limits")
+                .column("REASON", "reason");
         lines.addAll(rule.items("blind").isEmpty() ? List.of() : table.lines(width));
         return lines;
     }

@@ -68,15 +68,20 @@ public final class GetAuditCommand extends ShowCommand {
             return Stream.concat(
                             Stream.of('\uFEFF' + String.join(",", COLUMN_FIELDS)),
                             response.items().stream()
-                                    .map(entry -> cells(entry)
-                                            .map(GetAuditCommand::quoteCsvCell)
+                                    .map(entry -> COLUMN_FIELDS.stream()
+                                            .map(field -> quoteCsvCell(entry.text(field)))
                                             .collect(Collectors.joining(","))))
                     .toList();
         }
         // In a header, "!" keeps the column from being truncated.
-        Table table = new Table("AT!", "ACTION", "PERSON", "SOURCE", "RESULT", "SUBJECT");
-        response.items().forEach(entry -> table.addRow(cells(entry).toArray(String[]::new)));
-        return table.linesOr("none", width);
+        return new Table(response.items())
+                .column("AT!", "at")
+                .column("ACTION", "action")
+                .column("PERSON", "person")
+                .column("SOURCE", "source")
+                .column("RESULT", "result")
+                .column("SUBJECT", "subject")
+                .linesOr("none", width);
     }
 
     private String timeParameter(String name, @Nullable String value) {
@@ -84,10 +89,6 @@ public final class GetAuditCommand extends ShowCommand {
                 ? ""
                 : "&" + name + "="
                         + TimeArguments.parse("--" + name, value, env().clock().instant());
-    }
-
-    private static Stream<String> cells(Json entry) {
-        return COLUMN_FIELDS.stream().map(field -> entry.text(field));
     }
 
     /** Quotes a CSV cell. A leading apostrophe keeps spreadsheets from evaluating the cell as a formula. */

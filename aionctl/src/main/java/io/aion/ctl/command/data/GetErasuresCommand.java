@@ -6,6 +6,7 @@ import io.aion.ctl.json.Json;
 import io.aion.ctl.output.Table;
 import io.aion.ctl.output.TimeText;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
 
@@ -25,30 +26,22 @@ public final class GetErasuresCommand extends ShowCommand {
     protected List<String> formatLines(Json response, int width) {
         // Per erasure: "asked" and "done" are the times of request and completion, "what" describes the selected data,
         // "gone" has the erased amounts, and "waits" lists the reasons why some data remains.
-        Table table = new Table("ASKED", "WHAT", "DONE", "GONE", "NOT YET");
-        for (Json erasure : response.items("erasures")) {
-            table.addRow(
-                    erasure.text("asked"),
-                    erasure.text("what"),
-                    erasure.at("done").isNull() ? "no" : erasure.text("done"),
-                    ErasureSummary.format(erasure.at("gone")),
-                    pendingReasons(erasure));
-        }
+        List<Json> rows = new ArrayList<>(response.items("erasures"));
         // "terms" lists the retention periods that services.yml sets. AION continuously erases the data that is older.
         for (Json retention : response.items("terms")) {
             String period = TimeText.duration(
                     Duration.ofSeconds((long) retention.at("keepSeconds").number(0)));
-            table.addRow(
-                    "services.yml",
-                    "service " + retention.text("service") + " after " + period,
-                    "goes on",
-                    ErasureSummary.format(retention.at("gone")),
-                    pendingReasons(retention));
+            rows.add(retention
+                    .with("asked", Json.of("services.yml"))
+                    .with("what", Json.of("service " + retention.text("service") + " after " + period))
+                    .with("done", Json.of("goes on")));
         }
-        return table.linesOr("none", width);
-    }
-
-    private static String pendingReasons(Json entry) {
-        return String.join("; ", entry.at("waits").texts());
+        return new Table(rows)
+                .column("ASKED", "asked")
+                .column("WHAT", "what")
+                .column("DONE", row -> row.at("done").isNull() ? "no" : row.text("done"))
+                .column("GONE", row -> ErasureSummary.format(row.at("gone")))
+                .column("NOT YET", row -> String.join("; ", row.at("waits").texts()))
+                .linesOr("none", width);
     }
 }

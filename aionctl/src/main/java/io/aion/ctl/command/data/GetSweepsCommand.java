@@ -20,16 +20,13 @@ public final class GetSweepsCommand extends ShowCommand {
     @Override
     protected List<String> formatLines(Json response, int width) {
         // In a header, ">" right-aligns the column.
-        Table table = new Table("AT", "CAUSE", "FILES>", "SIZE>", "TOOK>", "FAILED>");
-        for (Json sweep : response.items()) {
-            table.addRow(
-                    sweep.text("at"),
-                    sweep.text("cause"),
-                    sweep.text("files"),
-                    Sizes.format(sweep.at("bytes").number(0)),
-                    sweep.text("millis") + " ms",
-                    sweep.text("failed"));
-        }
-        return table.linesOr("none", width);
+        return new Table(response.items())
+                .column("AT", "at")
+                .column("CAUSE", "cause")
+                .column("FILES>", "files")
+                .column("SIZE>", sweep -> Sizes.format(sweep.at("bytes").number(0)))
+                .column("TOOK>", sweep -> sweep.text("millis") + " ms")
+                .column("FAILED>", "failed")
+                .linesOr("none", width);
     }
 }

@@ -34,17 +34,14 @@ public final class SweepPlanCommand extends ShowCommand {
                     + " % of its inodes, " + Sizes.format(disk.at("freeBytes").number(0)) + " free");
         }
         // In a header, ">" right-aligns the column.
-        Table table = new Table("", "FILES>", "SIZE>", "RULE", "WHY", "SUCH AS");
         // "goes" is true if a sweep would delete the files of the group.
-        for (Json fileGroup : response.items("files")) {
-            table.addRow(
-                    fileGroup.at("goes").isTrue() ? "go" : "stay",
-                    fileGroup.text("files"),
-                    Sizes.format(fileGroup.at("bytes").number(0)),
-                    fileGroup.text("rule"),
-                    fileGroup.text("reason"),
-                    fileGroup.text("example"));
-        }
+        Table table = new Table(response.items("files"))
+                .column("", fileGroup -> fileGroup.at("goes").isTrue() ? "go" : "stay")
+                .column("FILES>", "files")
+                .column("SIZE>", fileGroup -> Sizes.format(fileGroup.at("bytes").number(0)))
+                .column("RULE", "rule")
+                .column("WHY", "reason")
+                .column("SUCH AS", "example");
         lines.addAll(table.linesOr("there are no files", width));
         return lines;
     }

@@ -21,15 +21,12 @@ public final class GetRevisionsCommand extends ShowCommand {
     @Override
     protected List<String> formatLines(Json response, int width) {
         // In a header, ">" right-aligns the column.
-        Table table = new Table("REVISION", "SINCE", "BYTES>", "VIA", "BY");
-        for (Json revision : response.items()) {
-            table.addRow(
-                    revision.text("id"),
-                    revision.text("at"),
-                    revision.text("bytes"),
-                    revision.at("author").text("via"),
-                    revision.at("author").text("name"));
-        }
-        return table.lines(width);
+        return new Table(response.items())
+                .column("REVISION", "id")
+                .column("SINCE", "at")
+                .column("BYTES>", "bytes")
+                .column("VIA", "author", "via")
+                .column("BY", "author", "name")
+                .lines(width);
     }
 }

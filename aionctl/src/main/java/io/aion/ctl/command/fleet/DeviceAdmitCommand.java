@@ -48,13 +48,13 @@ public final class DeviceAdmitCommand extends AionCommand {
             env().printErr("No device waits.");
             return;
         }
-        Table table = new Table("ID", "HOST", "ADDRESS", "ASKED", "ADMITTED AS");
-        applicants.forEach(applicant -> table.addRow(
-                applicant.text("id"),
-                applicant.text("host"),
-                applicant.text("address"),
-                applicant.text("asked"),
-                applicant.text("name")));
-        table.lines(Integer.MAX_VALUE).forEach(env()::println);
+        new Table(applicants)
+                .column("ID", "id")
+                .column("HOST", "host")
+                .column("ADDRESS", "address")
+                .column("ASKED", "asked")
+                .column("ADMITTED AS", "name")
+                .lines(Integer.MAX_VALUE)
+                .forEach(env()::println);
     }
 }

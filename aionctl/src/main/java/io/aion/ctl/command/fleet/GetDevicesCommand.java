@@ -134,47 +134,32 @@ public final class GetDevicesCommand extends ShowCommand {
     protected List<String> formatLines(Json response, int width) {
         // In a header, ">" right-aligns the column, and "!" prevents truncation. PARKED counts dead letters. PART shows
         // whether a worker has received the services.yml that the master generates for it.
-        Table table = new Table(
-                "DEVICE",
-                "HEALTH!",
-                "AGE>",
-                "WAITING>",
-                "PARKED>",
-                "PART",
-                "REVISION!",
-                "AION",
-                "ADDRESS",
-                "JOINED",
-                "MAY SEND TO",
-                "CONNECTED",
-                "SSH>",
-                "USER",
-                "AION HOME",
-                "SENDING",
-                "WHY");
-        for (Json device : response.items()) {
-            Json worker = device.at("worker");
-            table.addRow(
-                    device.text("name"),
-                    HealthText.headline(worker),
-                    HealthText.reportAge(worker),
-                    worker.text("health", "waiting"),
-                    worker.text("health", "dead"),
-                    worker.text("state"),
-                    // Shorten the revision to its date and time, which is enough for 'aionctl rollback'.
-                    worker.text("revision").replaceFirst("\\d{3}Z-.*", ""),
-                    worker.text("aionVersion"),
-                    address(device),
-                    // The cell is blank if send-anything did not say which devices have joined.
-                    device.at("joined").isNull() ? "" : device.at("joined").isTrue() ? "yes" : "no",
-                    String.join(",", device.at("allowed").texts()),
-                    lastConnection(device),
-                    device.text("sshPort"),
-                    device.text("username"),
-                    device.text("aionHome"),
-                    device.text("sending"),
-                    device.text("why"));
-        }
+        Table table = new Table(response.items())
+                .column("DEVICE", "name")
+                .column("HEALTH!", device -> HealthText.headline(device.at("worker")))
+                .column("AGE>", device -> HealthText.reportAge(device.at("worker")))
+                .column("WAITING>", "worker", "health", "waiting")
+                .column("PARKED>", "worker", "health", "dead")
+                .column("PART", "worker", "state")
+                // Shorten the revision to its date and time, which is enough for 'aionctl rollback'.
+                .column("REVISION!", device -> device.text("worker", "revision").replaceFirst("\\d{3}Z-.*", ""))
+                .column("AION", "worker", "aionVersion")
+                .column("ADDRESS", GetDevicesCommand::address)
+                // The cell is blank if send-anything did not say which devices have joined.
+                .column(
+                        "JOINED",
+                        device -> device.at("joined").isNull()
+                                ? ""
+                                : device.at("joined").isTrue() ? "yes" : "no")
+                .column(
+                        "MAY SEND TO",
+                        device -> String.join(",", device.at("allowed").texts()))
+                .column("CONNECTED", this::lastConnection)
+                .column("SSH>", "sshPort")
+                .column("USER", "username")
+                .column("AION HOME", "aionHome")
+                .column("SENDING", "sending")
+                .column("WHY", "why");
         boolean hasSendingState = response.items().stream()
                 .anyMatch(device -> !device.at("sending").isNull());
         boolean hasWorkers = response.items().stream()

@@ -30,49 +30,31 @@ public final class GetTransfersCommand extends ShowCommand {
 
     @Override
     protected List<String> formatLines(Json response, int width) {
-        // In a header, ">" right-aligns the column, and "!" prevents truncation.
-        Table table = new Table(
-                "DEVICE",
-                "STATE",
-                "WAITING>",
-                "KANBAN!",
-                "SERVICE",
-                "FILES>",
-                "SIZE>",
-                "DONE>",
-                "RATE>",
-                "LEFT>",
-                "WHY");
+        List<Json> rows = new ArrayList<>();
         for (Json device : response.items()) {
-            table.addRow(
-                    device.text("device"),
-                    device.text("state"),
-                    device.at("queued").isNull() ? "-" : device.text("queued"),
-                    "",
-                    "",
-                    "",
-                    "",
-                    "",
-                    rate(device),
-                    "",
-                    device.text("why"));
+            rows.add(device.at("queued").isNull() ? device.with("queued", Json.of("-")) : device);
             for (Json transfer : device.items("transfers")) {
-                table.addRow(
-                        "",
-                        "",
-                        "",
-                        transfer.text("kanban"),
-                        directionAndInstance(transfer),
-                        transfer.text("files"),
-                        Sizes.format(transfer.at("bytes").number(0)),
-                        progress(transfer),
-                        rate(transfer),
-                        timeLeft(transfer),
+                rows.add(transfer.with("service", Json.of(directionAndInstance(transfer)))
+                        .with("size", Json.of(Sizes.format(transfer.at("bytes").number(0))))
+                        .with("done", Json.of(progress(transfer)))
                         // Do not repeat the reason from the device's row.
-                        transfer.text("why").equals(device.text("why")) ? "" : transfer.text("why"));
+                        .with("why", transfer.text("why").equals(device.text("why")) ? Json.NULL : transfer.at("why")));
             }
         }
-        return table.linesOr("none", width);
+        // In a header, ">" right-aligns the column, and "!" prevents truncation.
+        return new Table(rows)
+                .column("DEVICE", "device")
+                .column("STATE", "state")
+                .column("WAITING>", "queued")
+                .column("KANBAN!", "kanban")
+                .column("SERVICE", "service")
+                .column("FILES>", "files")
+                .column("SIZE>", "size")
+                .column("DONE>", "done")
+                .column("RATE>", GetTransfersCommand::rate)
+                .column("LEFT>", GetTransfersCommand::timeLeft)
+                .column("WHY", "why")
+                .linesOr("none", width);
     }
 
     @Override

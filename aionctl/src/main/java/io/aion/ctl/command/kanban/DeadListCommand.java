@@ -60,21 +60,19 @@ public final class DeadListCommand extends ShowCommand {
     public List<String> formatLines(Json response, int width) {
         // In a header, ">" right-aligns the column, and "!" prevents truncation. HOST is RabbitMQ's virtual host, and
         // NO is the instance number.
-        Table table = new Table("DEVICE", "ID!", "HOST", "QUEUE", "SERVICE", "NO>", "AT", "FLOW!", "REASON");
-        for (Json deadLetter : response.items()) {
-            table.addRow(
-                    deadLetter.text("device"),
-                    deadLetter.text("id"),
-                    deadLetter.text("virtualHost"),
-                    deadLetter.text("queue"),
-                    deadLetter.text("service"),
-                    deadLetter.text("number"),
-                    deadLetter.text("at"),
-                    deadLetter.text("trail", "flow"),
-                    deadLetter.text("reason"));
-        }
-        // A narrow table omits some columns but keeps the id, so that the user can get the details with `dead show`.
-        return table.keepColumnsIf(width >= WIDE_TERMINAL_WIDTH, "HOST", "NO>", "AT", "FLOW!")
+        return new Table(response.items())
+                .column("DEVICE", "device")
+                .column("ID!", "id")
+                .column("HOST", "virtualHost")
+                .column("QUEUE", "queue")
+                .column("SERVICE", "service")
+                .column("NO>", "number")
+                .column("AT", "at")
+                .column("FLOW!", "trail", "flow")
+                .column("REASON", "reason")
+                // A narrow table omits some columns but keeps the id, so that the user can get the details with `dead
+                // show`.
+                .keepColumnsIf(width >= WIDE_TERMINAL_WIDTH, "HOST", "NO>", "AT", "FLOW!")
                 .keepColumnsIf(!fleetResponses.isEmpty(), "DEVICE")
                 .linesOr("none", width);
     }

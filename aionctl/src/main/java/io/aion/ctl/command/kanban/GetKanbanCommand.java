@@ -183,22 +183,23 @@ public final class GetKanbanCommand extends ShowCommand {
     public List<String> formatLines(Json response, int width) {
         // In a header, ">" right-aligns the column, and "!" prevents truncation. NO is the instance number, and KEY is
         // the connection key.
-        Table table = new Table("AGE>", "SENT", "SERVICE", "NO>", "KEY", "WORK MS>", "FLOW!", "ID!", "METADATA");
-        for (Json kanban : response.items("kanban")) {
-            table.addRow(
-                    TimeText.age(sentTime(kanban), env().clock().instant()),
-                    sentTime(kanban),
-                    kanban.text("service"),
-                    kanban.text("number"),
-                    RouteText.format(kanban),
-                    // "entered" and "left" are the times at which the microservice started and finished its work.
-                    TimeText.millis(TimeText.millisBetween(kanban.text("entered"), kanban.text("left"))),
-                    kanban.text("flow"),
-                    kanban.text("id"),
-                    metadataOrError(kanban));
-        }
-        // A narrow table keeps the flow id, which `trace` needs.
-        return table.keepColumnsIf(width >= WIDE_TERMINAL_WIDTH, "SENT", "NO>", "WORK MS>", "ID!")
+        return new Table(response.items("kanban"))
+                .column(
+                        "AGE>",
+                        kanban -> TimeText.age(sentTime(kanban), env().clock().instant()))
+                .column("SENT", GetKanbanCommand::sentTime)
+                .column("SERVICE", "service")
+                .column("NO>", "number")
+                .column("KEY", RouteText::format)
+                // "entered" and "left" are the times at which the microservice started and finished its work.
+                .column(
+                        "WORK MS>",
+                        kanban -> TimeText.millis(TimeText.millisBetween(kanban.text("entered"), kanban.text("left"))))
+                .column("FLOW!", "flow")
+                .column("ID!", "id")
+                .column("METADATA", GetKanbanCommand::metadataOrError)
+                // A narrow table keeps the flow id, which `trace` needs.
+                .keepColumnsIf(width >= WIDE_TERMINAL_WIDTH, "SENT", "NO>", "WORK MS>", "ID!")
                 .keepColumnsIf(width < WIDE_TERMINAL_WIDTH, "AGE>")
                 .lines(width);
     }

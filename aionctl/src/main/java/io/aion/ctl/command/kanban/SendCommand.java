@@ -68,11 +68,13 @@ public final class SendCommand extends AionCommand {
         String path = "/api/services/" + AionApi.urlEncode(CommandAliases.serviceName(service)) + "/" + instanceNumber
                 + "/kanban";
         Json response = api.send("POST", path, new Json.Obj(kanban));
-        output.show(env(), response, width -> {
-            Table table = new Table("ID", "FLOW");
-            table.addRow(response.text("id"), response.text("flow"));
-            return table.lines(width);
-        });
+        output.show(
+                env(),
+                response,
+                width -> new Table(List.of(response))
+                        .column("ID", "id")
+                        .column("FLOW", "flow")
+                        .lines(width));
         return ExitCode.OK;
     }
 

@@ -96,30 +96,20 @@ public final class TraceCommand extends ShowCommand {
     @Override
     public List<String> formatLines(Json response, int width) {
         boolean isWide = width >= WIDE_TERMINAL_WIDTH;
+        Map<String, Integer> depths = new HashMap<>();
+
         // In a header, ">" right-aligns the column, and "!" prevents truncation. NO is the instance number, and KEY is
         // the connection key.
-        Table table = new Table("DEVICE", "SERVICE", "NO>", "KEY", "SENT", "HOP MS>", "WORK MS>", "ID!", "METADATA");
-        Map<String, Integer> depths = new HashMap<>();
-        for (Json hop : response.items("hops")) {
-            // Indent a hop one level more than its deepest parent. Without a parent in the trace, the depth is 0.
-            int depth = hop.items("parents").stream()
-                    .mapToInt(parent -> depths.getOrDefault(parent.text(), -1) + 1)
-                    .max()
-                    .orElse(0);
-            depths.put(hop.text("id"), depth);
-            String sentTime = hop.text("sent");
-            // Limit the indentation to 20 levels.
-            table.addRow(
-                    hop.text("device"),
-                    "  ".repeat(Math.min(depth, 20)) + hop.text("service"),
-                    hop.text("number"),
-                    RouteText.format(hop),
-                    isWide ? sentTime : TimeText.timeOfDay(sentTime),
-                    TimeText.millis(hop.at("hopMs").number(Double.NaN)),
-                    TimeText.millis(hop.at("workMs").number(Double.NaN)),
-                    hop.text("id"),
-                    hop.text("metadata"));
-        }
+        Table table = new Table(response.items("hops"))
+                .column("DEVICE", "device")
+                .column("SERVICE", hop -> indent(hop, depths) + hop.text("service"))
+                .column("NO>", "number")
+                .column("KEY", RouteText::format)
+                .column("SENT", hop -> isWide ? hop.text("sent") : TimeText.timeOfDay(hop.text("sent")))
+                .column("HOP MS>", hop -> TimeText.millis(hop.at("hopMs").number(Double.NaN)))
+                .column("WORK MS>", hop -> TimeText.millis(hop.at("workMs").number(Double.NaN)))
+                .column("ID!", "id")
+                .column("METADATA", "metadata");
         boolean hasDevices = response.items("hops").stream()
                 .anyMatch(hop -> !hop.text("device").isEmpty());
         List<String> lines = new ArrayList<>(table.keepColumnsIf(hasDevices, "DEVICE")
@@ -139,5 +129,17 @@ public final class TraceCommand extends ShowCommand {
                     + (deviceName.isEmpty() ? "" : " --device " + deviceName)));
         }
         return lines;
+    }
+
+    /** Returns the indentation of a hop, and records its depth for the hops that follow. */
+    private static String indent(Json hop, Map<String, Integer> depths) {
+        // Indent a hop one level more than its deepest parent. Without a parent in the trace, the depth is 0.
+        int depth = hop.items("parents").stream()
+                .mapToInt(parent -> depths.getOrDefault(parent.text(), -1) + 1)
+                .max()
+                .orElse(0);
+        depths.put(hop.text("id"), depth);
+        // Limit the indentation to 20 levels.
+        return "  ".repeat(Math.min(depth, 20));
     }
 }

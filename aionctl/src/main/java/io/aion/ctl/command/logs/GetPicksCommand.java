@@ -22,17 +22,14 @@ public final class GetPicksCommand extends ShowCommand {
     @Override
     protected List<String> formatLines(Json response, int width) {
         // In a header, ">" right-aligns the column.
-        Table table = new Table("LAST", "TIMES>", "SEVERITY", "SERVICE", "REASON", "TEXT");
-        for (Json pick : response.items("picks")) {
-            table.addRow(
-                    pick.text("last"),
-                    pick.text("count"),
-                    pick.text("severity"),
-                    pick.text("service"),
-                    reasonLabel(pick.at("reason")),
-                    describe(pick));
-        }
-        return table.linesOr("none", width);
+        return new Table(response.items("picks"))
+                .column("LAST", "last")
+                .column("TIMES>", "count")
+                .column("SEVERITY", "severity")
+                .column("SERVICE", "service")
+                .column("REASON", pick -> reasonLabel(pick.at("reason")))
+                .column("TEXT", GetPicksCommand::describe)
+                .linesOr("none", width);
     }
 
     /**

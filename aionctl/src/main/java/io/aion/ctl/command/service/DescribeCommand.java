@@ -231,21 +231,17 @@ public final class DescribeCommand extends ShowCommand {
     private static void addTraffic(List<Json> rows, int width, List<String> lines) {
         boolean isWide = width >= WIDE_TERMINAL_WIDTH;
         // In a header, ">" right-aligns the column.
-        Table table = new Table(
-                "NO>", "IN>", "OUT>", "IN/S>", "OUT/S>", "HOP P50 MS>", "P99>", "WAITING>", "LAST KEY", "LAST FLOW");
-        for (Json row : rows) {
-            table.addRow(
-                    row.text("number"),
-                    row.text("in"),
-                    row.text("out"),
-                    row.text("inRate"),
-                    row.text("outRate"),
-                    TimeText.millis(row.at("hopP50Ms").number(Double.NaN)),
-                    TimeText.millis(row.at("hopP99Ms").number(Double.NaN)),
-                    row.text("waiting"),
-                    RouteText.format(row.at("lastOut")),
-                    row.text("lastOut", "flow"));
-        }
+        Table table = new Table(rows)
+                .column("NO>", "number")
+                .column("IN>", "in")
+                .column("OUT>", "out")
+                .column("IN/S>", "inRate")
+                .column("OUT/S>", "outRate")
+                .column("HOP P50 MS>", row -> TimeText.millis(row.at("hopP50Ms").number(Double.NaN)))
+                .column("P99>", row -> TimeText.millis(row.at("hopP99Ms").number(Double.NaN)))
+                .column("WAITING>", "waiting")
+                .column("LAST KEY", row -> RouteText.format(row.at("lastOut")))
+                .column("LAST FLOW", "lastOut", "flow");
         table.keepColumnsIf(isWide, "LAST FLOW").lines(width - 2).forEach(line -> lines.add("  " + line));
         for (Json row : rows) {
             if (!row.at("growingSince").isNull()) {

@@ -26,16 +26,15 @@ public final class GetOwnPodsCommand extends ShowCommand {
     @Override
     protected List<String> formatLines(Json response, int width) {
         // In a header, "!" keeps the column from being truncated.
-        Table table = new Table("SERVICE", "HEALTH!", "POD!", "NODE", "VERSION", "COMMIT");
-        for (Json pod : response.items()) {
-            table.addRow(
-                    pod.text("service"),
-                    pod.text("health") + (pod.at("standby").isTrue() ? ", standby" : ""),
-                    pod.text("pod"),
-                    pod.text("node"),
-                    pod.text("version"),
-                    pod.text("commit"));
-        }
-        return table.linesOr("none: this AION does not run on Kubernetes", width);
+        return new Table(response.items())
+                .column("SERVICE", "service")
+                .column(
+                        "HEALTH!",
+                        pod -> pod.text("health") + (pod.at("standby").isTrue() ? ", standby" : ""))
+                .column("POD!", "pod")
+                .column("NODE", "node")
+                .column("VERSION", "version")
+                .column("COMMIT", "commit")
+                .linesOr("none: this AION does not run on Kubernetes", width);
     }
 }

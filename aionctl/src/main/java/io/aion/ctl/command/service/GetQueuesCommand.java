@@ -28,20 +28,17 @@ public final class GetQueuesCommand extends ShowCommand {
     @Override
     protected List<String> formatLines(Json response, int width) {
         // In a header, ">" right-aligns the column.
-        Table table = new Table("HOST", "QUEUE", "WRITERS", "READERS", "WAITING>", "CONS>", "IN/S>", "OUT/S>", "STATE");
-        for (Json queue : response.items()) {
-            table.addRow(
-                    queue.text("virtualHost"),
-                    queue.text("queue"),
-                    joinNames(queue.at("writers")),
-                    joinNames(queue.at("readers")),
-                    queue.text("messages"),
-                    queue.text("consumers"),
-                    formatRate(queue.text("publishRate")),
-                    formatRate(queue.text("deliverRate")),
-                    formatState(queue));
-        }
-        return table.linesOr("none: no microservice references a queue in its env", width);
+        return new Table(response.items())
+                .column("HOST", "virtualHost")
+                .column("QUEUE", "queue")
+                .column("WRITERS", queue -> joinNames(queue.at("writers")))
+                .column("READERS", queue -> joinNames(queue.at("readers")))
+                .column("WAITING>", "messages")
+                .column("CONS>", "consumers")
+                .column("IN/S>", queue -> formatRate(queue.text("publishRate")))
+                .column("OUT/S>", queue -> formatRate(queue.text("deliverRate")))
+                .column("STATE", GetQueuesCommand::formatState)
+                .linesOr("none: no microservice references a queue in its env", width);
     }
 
     private static String formatState(Json queue) {

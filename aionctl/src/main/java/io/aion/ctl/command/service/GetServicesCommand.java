@@ -83,41 +83,29 @@ public final class GetServicesCommand extends ShowCommand {
 
     @Override
     protected List<String> formatLines(Json response, int width) {
-        boolean hasCycles = response.items().stream()
-                .flatMap(service -> service.items("instances").stream())
-                .anyMatch(instance -> !instance.at("cycle").isNull());
+        List<Json> instances = response.items().stream()
+                .flatMap(service ->
+                        service.items("instances").stream().map(instance -> instance.with("service", service)))
+                .toList();
+        boolean hasCycles =
+                instances.stream().anyMatch(instance -> !instance.at("cycle").isNull());
         // In a header, ">" right-aligns the column.
-        Table table = new Table(
-                "DEVICE",
-                "AGE>",
-                "SERVICE",
-                "NO>",
-                "MODE",
-                "STATE",
-                "SINCE>",
-                "RESTARTS>",
-                "WAITING>",
-                "ON TIME>",
-                "REASON");
-        for (Json service : response.items()) {
-            for (Json instance : service.items("instances")) {
-                Json cycle = instance.at("cycle");
-                String reason = instance.text("reason");
-                table.addRow(
-                        service.text("device"),
-                        HealthText.reportAge(service),
-                        service.text("name"),
-                        instanceNumber(instance),
-                        instance.text("mode"),
-                        instance.text("state"),
-                        TimeText.age(instance.text("since"), env().clock().instant()),
-                        instance.text("restarts"),
-                        instance.text("waiting"),
-                        CycleText.onTimePercent(cycle),
-                        reason.isEmpty() && !cycle.isNull() ? CycleText.goalStatus(cycle) : reason);
-            }
-        }
-        return table.keepColumnsIf(!fleetResponses.isEmpty(), "DEVICE", "AGE>")
+        return new Table(instances)
+                .column("DEVICE", "service", "device")
+                .column("AGE>", instance -> HealthText.reportAge(instance.at("service")))
+                .column("SERVICE", "service", "name")
+                .column("NO>", GetServicesCommand::instanceNumber)
+                .column("MODE", "mode")
+                .column("STATE", "state")
+                .column(
+                        "SINCE>",
+                        instance -> TimeText.age(
+                                instance.text("since"), env().clock().instant()))
+                .column("RESTARTS>", "restarts")
+                .column("WAITING>", "waiting")
+                .column("ON TIME>", instance -> CycleText.onTimePercent(instance.at("cycle")))
+                .column("REASON", GetServicesCommand::reason)
+                .keepColumnsIf(!fleetResponses.isEmpty(), "DEVICE", "AGE>")
                 .keepColumnsIf(hasCycles, "ON TIME>")
                 .lines(width);
     }
@@ -126,5 +114,10 @@ public final class GetServicesCommand extends ShowCommand {
     private static String instanceNumber(Json instance) {
         String copy = instance.text("copy");
         return instance.text("number") + (copy.isEmpty() || copy.equals("1") ? "" : "." + copy);
+    }
+
+    private static String reason(Json instance) {
+        String reason = instance.text("reason");
+        return reason.isEmpty() && !instance.at("cycle").isNull() ? CycleText.goalStatus(instance.at("cycle")) : reason;
     }
 }

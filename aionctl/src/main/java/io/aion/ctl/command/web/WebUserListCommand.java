@@ -18,8 +18,9 @@ public final class WebUserListCommand extends ShowCommand {
 
     @Override
     protected List<String> formatLines(Json response, int width) {
-        Table table = new Table("NAME", "ROLE");
-        response.items().forEach(user -> table.addRow(user.text("name"), user.text("role")));
-        return table.linesOr("none", width);
+        return new Table(response.items())
+                .column("NAME", "name")
+                .column("ROLE", "role")
+                .linesOr("none", width);
     }
 }
