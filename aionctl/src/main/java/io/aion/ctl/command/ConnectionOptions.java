@@ -27,14 +27,12 @@ public final class ConnectionOptions {
     @Option(
             names = "--url",
             paramLabel = "URL",
-            order = 90,
             description = "Address of AION. Default: AION_URL, else " + DEFAULT_URL + ".")
     private @Nullable String url;
 
     @Option(
             names = "--status-url",
             paramLabel = "URL",
-            order = 91,
             description =
                     "Address of status-kanban, if it runs as a separate process. Default: AION_STATUS_URL, else --url.")
     private @Nullable String statusUrl;
@@ -42,7 +40,6 @@ public final class ConnectionOptions {
     @Option(
             names = "--log-url",
             paramLabel = "URL",
-            order = 92,
             description =
                     "Address of kanban-replicator, if it runs as a separate process. Default: AION_LOG_URL, else --url.")
     private @Nullable String logUrl;
@@ -50,7 +47,6 @@ public final class ConnectionOptions {
     @Option(
             names = "--token-file",
             paramLabel = "FILE",
-            order = 93,
             description =
                     "File with the API token, required for changes. Default: AION_TOKEN_FILE, else AION_HOME/token.")
     private @Nullable Path tokenFile;
@@ -58,7 +54,6 @@ public final class ConnectionOptions {
     @Option(
             names = "--timeout",
             paramLabel = "TIME",
-            order = 94,
             description =
                     "Request timeout. Default: 10s. A command that makes a change waits up to 30m while AION stays reachable.")
     private @Nullable Duration timeout;

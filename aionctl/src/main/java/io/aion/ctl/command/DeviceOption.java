@@ -11,7 +11,6 @@ public final class DeviceOption {
     @Option(
             names = "--device",
             paramLabel = "NAME",
-            order = 70,
             description = "On a master: limits the command to this device (a worker or the master).")
     private @Nullable String deviceName;
 

@@ -16,8 +16,6 @@ public final class OutputOption {
     @Option(
             names = {"-o", "--output"},
             paramLabel = "FORMAT",
-            order = 80,
-            defaultValue = "table",
             description =
                     "Output format: table, wide (a table that is not truncated to the terminal width), json or yaml. Default: ${DEFAULT-VALUE}.")
     private OutputFormat format = OutputFormat.table;

@@ -22,19 +22,17 @@ public abstract class ShowCommand extends AionCommand {
 
     @Option(
             names = {"-w", "--watch"},
-            order = 81,
             description = "Refreshes the output until Ctrl-C. With -o json, prints one line per update.")
     private boolean watch;
 
     @Option(
             names = "--every",
             paramLabel = "TIME",
-            order = 82,
             defaultValue = "2s",
             description = "Interval of --watch. Default: ${DEFAULT-VALUE}.")
     private Duration watchInterval = Duration.ofSeconds(2);
 
-    @Option(names = "--for", paramLabel = "TIME", order = 83, description = "Stops --watch after this duration.")
+    @Option(names = "--for", paramLabel = "TIME", description = "Stops --watch after this duration.")
     private @Nullable Duration watchDuration;
 
     private List<String> printedLines = List.of();

@@ -27,28 +27,22 @@ public final class GetAuditCommand extends ShowCommand {
     @Option(
             names = "--since",
             paramLabel = "WHEN",
-            order = 1,
             description = "Shows only entries since this time or age, such as 30d.")
     private @Nullable String since;
 
-    @Option(
-            names = "--until",
-            paramLabel = "WHEN",
-            order = 2,
-            description = "Shows only entries up to this time or age.")
+    @Option(names = "--until", paramLabel = "WHEN", description = "Shows only entries up to this time or age.")
     private @Nullable String until;
 
     @Option(
             names = "--action",
             paramLabel = "NAME",
-            order = 3,
             description = "Shows only entries for this action, such as sign-in.")
     private String action = "";
 
-    @Option(names = "--person", paramLabel = "NAME", order = 4, description = "Only this person.")
+    @Option(names = "--person", paramLabel = "NAME", description = "Only this person.")
     private String person = "";
 
-    @Option(names = "--csv", order = 5, description = "Prints the table as CSV, for a spreadsheet.")
+    @Option(names = "--csv", description = "Prints the table as CSV, for a spreadsheet.")
     private boolean csv;
 
     @Mixin

@@ -52,7 +52,6 @@ public final class NewServiceCommand extends Subcommand {
     @Option(
             names = "--in",
             paramLabel = "FOLDER",
-            defaultValue = ".",
             description =
                     "Folder that contains services.yml. The microservice is created there. Default: the current folder.")
     private Path parentFolder = Path.of(".");

@@ -71,7 +71,6 @@ public final class GetKanbanCommand extends ShowCommand {
     @Option(
             names = "--limit",
             paramLabel = "N",
-            defaultValue = "50",
             description = "Maximum number of kanban to list, up to 1000. Default: ${DEFAULT-VALUE}.")
     private int limit = 50;
 

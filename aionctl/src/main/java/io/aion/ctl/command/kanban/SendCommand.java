@@ -32,14 +32,12 @@ public final class SendCommand extends AionCommand {
     @Option(
             names = {"-n", "--number"},
             paramLabel = "N",
-            defaultValue = "1",
             description = "Instance number. Default: ${DEFAULT-VALUE}.")
     private int instanceNumber = 1;
 
     @Option(
             names = {"-m", "--metadata"},
             paramLabel = "JSON",
-            defaultValue = "{}",
             description = "Metadata as a JSON object; '@FILE' reads it from a file, and '-' from standard input.")
     private String metadata = "{}";
 

@@ -13,7 +13,6 @@ final class WaitOption {
     @Option(
             names = "--wait",
             paramLabel = "TIME",
-            order = 60,
             defaultValue = "2m",
             description =
                     "Timeout for one of your programs to start, or to handle one kanban. Default: ${DEFAULT-VALUE}.")
