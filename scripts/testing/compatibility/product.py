@@ -37,7 +37,7 @@ def _options_in_code(project: Path) -> dict[str, list[set[str]]]:
         source = sources.get(name, "")
         for names in re.findall(r"\bnames = (\{.*?\}|\".*?\")", source, re.DOTALL):
             yield set(re.findall(r"\"(-.*?)\"", names))
-        for part in re.findall(r"\bclass \w+ extends (\w+)|@Mixin\s+(?:private |final )*(\w+)", source):
+        for part in re.findall(r"\bclass \w+ extends (\w+)|@Mixin\s+(?:private |protected |final )*(\w+)", source):
             if name not in part:  # a nested command extends the class of its file
                 yield from below("".join(part))
 

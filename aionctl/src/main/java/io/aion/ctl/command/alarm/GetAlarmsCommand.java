@@ -1,9 +1,7 @@
 package io.aion.ctl.command.alarm;
 
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.command.DeviceOption;
-import io.aion.ctl.command.FleetResponses;
-import io.aion.ctl.command.ShowCommand;
+import io.aion.ctl.command.DeviceShowCommand;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.output.Table;
 import io.aion.ctl.output.TimeText;
@@ -13,14 +11,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 
 /** Lists the alarms of a device, or of a master and all its workers. */
 @Command(
         name = "alarms",
         description =
                 "Lists the alarms that are raised, cleared but unacknowledged, or shelved. On a master, includes the workers.")
-public final class GetAlarmsCommand extends ShowCommand {
+public final class GetAlarmsCommand extends DeviceShowCommand {
 
     private static final String ALARMS_PATH = "/api/board/alarms?all=true";
     private static final String COVERAGE_PATH = "/api/board/coverage";
@@ -33,11 +30,6 @@ public final class GetAlarmsCommand extends ShowCommand {
             .thenComparing(comparingField("priority", "high", "normal", "low"))
             .thenComparing(alarm -> alarm.text("since"));
 
-    @Mixin
-    private final DeviceOption deviceOption = new DeviceOption();
-
-    /** The latest responses of a master and its workers. Empty if only one device was queried. */
-    private FleetResponses fleetResponses = FleetResponses.NONE;
     /**
      * For each alarm rule: how many of its limits it checks, and which limits it can't check for lack of valid
      * readings. The API calls the unchecked limits "blind".
@@ -99,11 +91,6 @@ public final class GetAlarmsCommand extends ShowCommand {
                 .column("REASON", "reason");
         lines.addAll(rule.items("blind").isEmpty() ? List.of() : table.lines(width));
         return lines;
-    }
-
-    @Override
-    public String warning(AionApi api) {
-        return fleetResponses.warning();
     }
 
     /** Adds the default state and priority. Older workers list only raised alarms, and omit these fields. */

@@ -1,8 +1,7 @@
 package io.aion.ctl.command.data;
 
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.command.DeviceOption;
-import io.aion.ctl.command.ShowCommand;
+import io.aion.ctl.command.DeviceShowCommand;
 import io.aion.ctl.command.TimeArguments;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.json.JsonReader;
@@ -12,7 +11,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Lists the entries of the audit log. */
@@ -20,7 +18,7 @@ import picocli.CommandLine.Option;
         name = "audit",
         description = "Lists who did what in the last year: sign-ins, applied files, set-points, erasures and"
                 + " more. Requires the API token.")
-public final class GetAuditCommand extends ShowCommand {
+public final class GetAuditCommand extends DeviceShowCommand {
 
     private static final List<String> COLUMN_FIELDS = List.of("at", "action", "person", "source", "result", "subject");
 
@@ -44,9 +42,6 @@ public final class GetAuditCommand extends ShowCommand {
 
     @Option(names = "--csv", description = "Prints the table as CSV, for a spreadsheet.")
     private boolean csv;
-
-    @Mixin
-    private final DeviceOption deviceOption = new DeviceOption();
 
     @Override
     protected Json fetch(AionApi api) {

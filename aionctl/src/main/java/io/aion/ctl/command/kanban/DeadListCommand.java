@@ -1,9 +1,7 @@
 package io.aion.ctl.command.kanban;
 
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.command.DeviceOption;
-import io.aion.ctl.command.FleetResponses;
-import io.aion.ctl.command.ShowCommand;
+import io.aion.ctl.command.DeviceShowCommand;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.output.Table;
 import java.util.List;
@@ -15,18 +13,13 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "list",
         description = "Lists the oldest dead letters, without changing them. On a master, includes the workers.")
-public final class DeadListCommand extends ShowCommand {
+public final class DeadListCommand extends DeviceShowCommand {
 
     /** The terminal width from which all columns are shown. */
     private static final int WIDE_TERMINAL_WIDTH = 150;
 
     @Mixin
     private final DeadSelection selection = new DeadSelection();
-
-    @Mixin
-    private final DeviceOption deviceOption = new DeviceOption();
-
-    private FleetResponses fleetResponses = FleetResponses.NONE;
 
     @Override
     protected Json fetch(AionApi api) {
@@ -49,11 +42,6 @@ public final class DeadListCommand extends ShowCommand {
         return env().outIsTerminal() && !response.items().isEmpty()
                 ? "For the whole reason and the stack trace, run: aionctl dead show ID"
                 : "";
-    }
-
-    @Override
-    public String warning(AionApi api) {
-        return fleetResponses.warning();
     }
 
     @Override

@@ -2,9 +2,8 @@ package io.aion.ctl.command.kanban;
 
 import io.aion.ctl.CommandFailedException;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.command.DeviceOption;
+import io.aion.ctl.command.DeviceShowCommand;
 import io.aion.ctl.command.FleetResponses;
-import io.aion.ctl.command.ShowCommand;
 import io.aion.ctl.command.logs.StackTraces;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.json.YamlWriter;
@@ -12,20 +11,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Shows the details of one dead letter. */
 @Command(name = "show", description = "Shows everything about one dead letter, with its stack trace from the logs.")
-public final class DeadShowCommand extends ShowCommand {
+public final class DeadShowCommand extends DeviceShowCommand {
 
     private static final String STACK_TRACE = "stackTrace";
 
     @Parameters(paramLabel = "ID", description = "Id of the kanban.")
     private String id = "";
-
-    @Mixin
-    private final DeviceOption deviceOption = new DeviceOption();
 
     @Override
     protected Json fetch(AionApi api) {

@@ -4,8 +4,7 @@ import io.aion.ctl.CommandFailedException;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.api.AionApi;
 import io.aion.ctl.command.CommandAliases;
-import io.aion.ctl.command.DeviceOption;
-import io.aion.ctl.command.ShowCommand;
+import io.aion.ctl.command.DeviceShowCommand;
 import io.aion.ctl.command.TimeArguments;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.output.RouteText;
@@ -26,14 +25,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Lists or exports kanban from the log. */
 @Command(
         name = "kanban",
         description = "Lists the kanban that microservices have output, from the kanban log, newest first.")
-public final class GetKanbanCommand extends ShowCommand {
+public final class GetKanbanCommand extends DeviceShowCommand {
 
     /** The terminal width from which all columns are shown. */
     private static final int WIDE_TERMINAL_WIDTH = 150;
@@ -86,9 +84,6 @@ public final class GetKanbanCommand extends ShowCommand {
             names = "--files",
             description = "With --save: also copies the files attached to the kanban into the folder FILE.files.")
     private boolean withFiles;
-
-    @Mixin
-    private final DeviceOption deviceOption = new DeviceOption();
 
     @Override
     protected ExitCode run(AionApi api) {

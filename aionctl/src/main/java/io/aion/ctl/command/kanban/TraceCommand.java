@@ -3,9 +3,8 @@ package io.aion.ctl.command.kanban;
 import io.aion.ctl.CommandFailedException;
 import io.aion.ctl.api.AionApi;
 import io.aion.ctl.api.ApiResponse;
-import io.aion.ctl.command.DeviceOption;
+import io.aion.ctl.command.DeviceShowCommand;
 import io.aion.ctl.command.FleetResponses;
-import io.aion.ctl.command.ShowCommand;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.output.RouteText;
 import io.aion.ctl.output.Table;
@@ -15,7 +14,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /**
@@ -26,7 +24,7 @@ import picocli.CommandLine.Parameters;
         description =
                 "Traces a flow (a kanban and all kanban derived from it): shows each hop with its times, and any dead letters."
                         + " On a master, includes the workers.")
-public final class TraceCommand extends ShowCommand {
+public final class TraceCommand extends DeviceShowCommand {
 
     /** The terminal width from which the full time and the id are shown. */
     private static final int WIDE_TERMINAL_WIDTH = 130;
@@ -38,17 +36,9 @@ public final class TraceCommand extends ShowCommand {
             description = "Flow id (trace id), as shown by 'aionctl get kanban' or 'aionctl describe'.")
     private String flow = "";
 
-    @Mixin
-    private final DeviceOption deviceOption = new DeviceOption();
-
-    /**
-     * The failures of the latest fleet-wide trace, for warnings and errors. Holds either the devices that did not
-     * respond, or the reason why no worker could be queried.
-     */
-    private FleetResponses fleetResponses = FleetResponses.NONE;
-
     @Override
     protected Json fetch(AionApi master) {
+        // A trace keeps only the failures: the devices that did not respond, or why no worker could be queried.
         fleetResponses = FleetResponses.NONE;
         if (deviceOption.name().isEmpty() && FleetResponses.hasWorkers(master)) {
             ApiResponse response = master.getResponse("/api/workers/trace/" + AionApi.urlEncode(flow));

@@ -1,8 +1,7 @@
 package io.aion.ctl.command.service;
 
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.command.DeviceOption;
-import io.aion.ctl.command.ShowCommand;
+import io.aion.ctl.command.DeviceShowCommand;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.output.HealthText;
 import io.aion.ctl.output.Table;
@@ -10,17 +9,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 
 /** Lists the health alerts of a device. */
 @Command(
         name = "health",
         description = "Lists the health alerts of the device and its workers. Also shows the gigabytes written"
                 + " to disk per day.")
-public final class GetHealthCommand extends ShowCommand {
-
-    @Mixin
-    private final DeviceOption deviceOption = new DeviceOption();
+public final class GetHealthCommand extends DeviceShowCommand {
 
     @Override
     protected Json fetch(AionApi api) {

@@ -1,22 +1,17 @@
 package io.aion.ctl.command.service;
 
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.command.DeviceOption;
-import io.aion.ctl.command.ShowCommand;
+import io.aion.ctl.command.DeviceShowCommand;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.output.Table;
 import java.util.List;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 
 /** Lists the pods of AION's own services. */
 @Command(
         name = "own-pods",
         description = "On Kubernetes: lists the pods of AION's own services, each with its health and version.")
-public final class GetOwnPodsCommand extends ShowCommand {
-
-    @Mixin
-    private final DeviceOption deviceOption = new DeviceOption();
+public final class GetOwnPodsCommand extends DeviceShowCommand {
 
     @Override
     protected Json fetch(AionApi api) {

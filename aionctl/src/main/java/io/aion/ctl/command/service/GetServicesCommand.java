@@ -1,10 +1,9 @@
 package io.aion.ctl.command.service;
 
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.command.DeviceOption;
+import io.aion.ctl.command.DeviceShowCommand;
 import io.aion.ctl.command.FleetResponses;
 import io.aion.ctl.command.NameFilter;
-import io.aion.ctl.command.ShowCommand;
 import io.aion.ctl.command.file.FileFaultsNote;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.output.CycleText;
@@ -26,16 +25,10 @@ import picocli.CommandLine.Mixin;
         name = "services",
         description = "Lists each microservice instance, its state, and the reason for that state. On a"
                 + " master, includes the workers.")
-public final class GetServicesCommand extends ShowCommand {
+public final class GetServicesCommand extends DeviceShowCommand {
 
     @Mixin
     private final NameFilter nameFilter = new NameFilter();
-
-    @Mixin
-    private final DeviceOption deviceOption = new DeviceOption();
-
-    /** The latest responses of a master and its workers. Empty if only one device was queried. */
-    private FleetResponses fleetResponses = FleetResponses.NONE;
 
     @Override
     protected Json fetch(AionApi api) {
