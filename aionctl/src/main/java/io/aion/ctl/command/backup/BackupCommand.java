@@ -4,8 +4,7 @@ import io.aion.ctl.CommandFailedException;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.backup.BackupFolder;
 import io.aion.ctl.cluster.Kubectl;
-import io.aion.ctl.command.RootCommand;
-import io.aion.ctl.command.Subcommand;
+import io.aion.ctl.command.LocalCommand;
 import io.aion.ctl.output.Sizes;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,11 +19,9 @@ import picocli.CommandLine.Parameters;
 /** Backs up this device to one encrypted file. */
 @Command(
         name = "backup",
-        mixinStandardHelpOptions = true,
-        versionProvider = RootCommand.Version.class,
         description = "Backs up this device to one encrypted file, while AION runs. Takes the passphrase from"
                 + " AION_HOME/secrets/backup-passphrase, else asks for it or reads it from standard input.")
-public final class BackupCommand extends Subcommand {
+public final class BackupCommand extends LocalCommand {
 
     /** The name of the notice file through which AION learns that a backup has failed. */
     private static final String FAILURE_NOTICE = "backup-failed";

@@ -6,9 +6,8 @@ import io.aion.ctl.backup.DeviceFolders;
 import io.aion.ctl.backup.Restore;
 import io.aion.ctl.cluster.BackupPod;
 import io.aion.ctl.cluster.Kubectl;
-import io.aion.ctl.command.RootCommand;
+import io.aion.ctl.command.LocalCommand;
 import io.aion.ctl.command.StandardInput;
-import io.aion.ctl.command.Subcommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,12 +20,10 @@ import picocli.CommandLine.Parameters;
 /** Restores a device's backup on this machine or cluster. */
 @Command(
         name = "restore",
-        mixinStandardHelpOptions = true,
-        versionProvider = RootCommand.Version.class,
         description = "Restores a device's backup on this machine. AION must be stopped. Asks for the passphrase, or"
                 + " reads it from standard input. If AION runs under systemd, use `sudo aion restore FILE`, which"
                 + " also starts AION.")
-public final class RestoreCommand extends Subcommand {
+public final class RestoreCommand extends LocalCommand {
 
     @Parameters(paramLabel = "FILE", description = "A file written by `aionctl backup`.")
     @SuppressWarnings("NullAway.Init") // set by picocli

@@ -2,8 +2,7 @@ package io.aion.ctl.command.file;
 
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.command.InputFile;
-import io.aion.ctl.command.RootCommand;
-import io.aion.ctl.command.Subcommand;
+import io.aion.ctl.command.LocalCommand;
 import io.aion.ctl.output.Table;
 import io.aion.lists.ListFile;
 import io.aion.routes.Backpressure;
@@ -22,10 +21,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "check",
         description = "Checks a services.yml as 'apply' does, without a running AION. Skips and lists the"
-                + " checks that need a device.",
-        mixinStandardHelpOptions = true,
-        versionProvider = RootCommand.Version.class)
-public final class CheckCommand extends Subcommand {
+                + " checks that need a device.")
+public final class CheckCommand extends LocalCommand {
 
     @Mixin
     private final ServicesFileParameter fileParameter = new ServicesFileParameter();

@@ -2,8 +2,7 @@ package io.aion.ctl.command.file;
 
 import io.aion.ctl.CommandFailedException;
 import io.aion.ctl.ExitCode;
-import io.aion.ctl.command.RootCommand;
-import io.aion.ctl.command.Subcommand;
+import io.aion.ctl.command.LocalCommand;
 import io.aion.ctl.create.ServiceGenerator;
 import io.aion.ctl.create.ServiceGenerator.GeneratedService;
 import java.io.IOException;
@@ -20,10 +19,8 @@ import picocli.CommandLine.Parameters;
             "Creates a microservice that is ready to run: a folder NAME with code, a test, a Dockerfile and the"
                     + " client library. Adds an entry to the services.yml next to the folder. Overwrites nothing. If the entry can't be"
                     + " appended, prints the entry instead."
-        },
-        mixinStandardHelpOptions = true,
-        versionProvider = RootCommand.Version.class)
-public final class NewServiceCommand extends Subcommand {
+        })
+public final class NewServiceCommand extends LocalCommand {
 
     @Parameters(paramLabel = "NAME", description = "Name of the microservice in services.yml.")
     private String name = "";

@@ -3,8 +3,7 @@ package io.aion.ctl.command.trial;
 import io.aion.ctl.CommandFailedException;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.command.InputFile;
-import io.aion.ctl.command.RootCommand;
-import io.aion.ctl.command.Subcommand;
+import io.aion.ctl.command.LocalCommand;
 import io.aion.ctl.command.file.LocalServicesFile;
 import io.aion.ctl.command.file.ServicesFileParameter;
 import io.aion.ctl.output.Table;
@@ -33,10 +32,8 @@ import picocli.CommandLine.Option;
 /** Runs the pipeline tests in services.test.yml. Needs no running AION. */
 @Command(
         name = "test",
-        description = "Runs the pipeline tests in services.test.yml in simulated time, without a running AION.",
-        mixinStandardHelpOptions = true,
-        versionProvider = RootCommand.Version.class)
-public final class TestCommand extends Subcommand {
+        description = "Runs the pipeline tests in services.test.yml in simulated time, without a running AION.")
+public final class TestCommand extends LocalCommand {
 
     @Mixin
     private final ServicesFileParameter fileParameter = new ServicesFileParameter();
