@@ -35,7 +35,6 @@ import io.aion.ctl.command.fleet.GetDevicesCommand;
 import io.aion.ctl.command.fleet.GetTransfersCommand;
 import io.aion.ctl.command.fleet.TransferCancelCommand;
 import io.aion.ctl.command.fleet.TransferPauseCommand;
-import io.aion.ctl.command.fleet.TransferResumeCommand;
 import io.aion.ctl.command.fleet.WorkerHoldCommand;
 import io.aion.ctl.command.kanban.DeadDropCommand;
 import io.aion.ctl.command.kanban.DeadListCommand;
@@ -154,8 +153,8 @@ public final class CommandTree {
             command("device release", WorkerHoldCommand.Release.class),
             command("device remove", DeviceRemoveCommand.class),
             group("transfer", "Pauses or resumes sending to another device, or cancels a file transfer."),
-            command("transfer pause", TransferPauseCommand.class),
-            command("transfer resume", TransferResumeCommand.class),
+            command("transfer pause", TransferPauseCommand.Pause.class),
+            command("transfer resume", TransferPauseCommand.Resume.class),
             command("transfer cancel", TransferCancelCommand.class),
             group("erase", "Permanently erases personal data, by person or by microservice and time range."),
             command("erase person", ErasePersonCommand.class),
