@@ -5,9 +5,7 @@ import io.aion.ctl.Env;
 import io.aion.ctl.command.CommandAliases;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.output.Table;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Option;
 
 /**
@@ -24,20 +22,15 @@ final class AllowOption {
                     "Microservices on this device that the other device may send kanban to, or 'all'. Default: none.")
     private List<String> services = List.of();
 
-    /** Returns a mutable request body with the field {@code allow}. */
-    Map<String, Json> requestBody() {
+    /** Returns a request body with the field {@code allow}. */
+    Json requestBody() {
         return requestBody(services);
     }
 
-    static Map<String, Json> requestBody(List<String> services) {
-        Map<String, Json> body = new LinkedHashMap<>();
-        body.put(
-                "allow",
-                new Json.Arr(services.stream()
-                        .map(CommandAliases::serviceName)
-                        .map(Json::of)
-                        .toList()));
-        return body;
+    static Json requestBody(List<String> services) {
+        List<Json> names =
+                services.stream().map(CommandAliases::serviceName).map(Json::of).toList();
+        return Json.NULL.with("allow", new Json.Arr(names));
     }
 
     boolean isEmpty() {

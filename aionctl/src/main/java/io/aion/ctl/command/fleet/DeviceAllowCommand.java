@@ -7,7 +7,6 @@ import io.aion.ctl.command.AionCommand;
 import io.aion.ctl.json.Json;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -49,12 +48,11 @@ public final class DeviceAllowCommand extends AionCommand {
                     "specify a microservice, 'all', or --manage. To revoke all permissions, use --only without a"
                             + " microservice");
         }
-        Map<String, Json> body = AllowOption.requestBody(services);
-        body.put("only", new Json.Bool(revokeOthers));
+        Json body = AllowOption.requestBody(services).with("only", new Json.Bool(revokeOthers));
         if (manage || noManage) {
-            body.put("manage", new Json.Bool(manage));
+            body = body.with("manage", new Json.Bool(manage));
         }
-        Json device = api.send("PUT", "/api/trust/" + AionApi.urlEncode(name), new Json.Obj(body));
+        Json device = api.send("PUT", "/api/trust/" + AionApi.urlEncode(name), body);
         if (changesSendPermissions) {
             env().println(AllowOption.describeAllowed(device));
         }

@@ -5,7 +5,6 @@ import io.aion.ctl.ExitCode;
 import io.aion.ctl.api.AionApi;
 import io.aion.ctl.command.AionCommand;
 import io.aion.ctl.json.Json;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -41,19 +40,17 @@ public final class DeviceInviteCommand extends AionCommand {
 
     @Override
     protected ExitCode run(AionApi api) {
-        Map<String, Json> body = allowOption.requestBody();
+        Json body = allowOption.requestBody();
         if (address != null) {
-            body.put("address", Json.of(address));
+            body = body.with("address", Json.of(address));
         }
         if (maxDevices != null && validDays != null && allowOption.isEmpty()) {
-            body.put("devices", Json.of(maxDevices));
-            body.put("days", Json.of(validDays));
+            body = body.with("devices", Json.of(maxDevices)).with("days", Json.of(validDays));
         } else if (maxDevices != null || validDays != null) {
             throw CommandFailedException.usage(
                     "a pairing code for a disk image needs both --devices and --days, and can't be combined with --allow");
         }
-        String code =
-                api.send("POST", "/api/trust/invitations", new Json.Obj(body)).text("code");
+        String code = api.send("POST", "/api/trust/invitations", body).text("code");
         env().println(code);
         if (maxDevices != null) {
             env().printErr("Put this line into /etc/aion/environment of the image: AION_SEND_ANYTHING_INVITATION="

@@ -11,7 +11,6 @@ import io.aion.ctl.json.Json;
 import io.aion.ctl.json.JsonWriter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -51,12 +50,11 @@ public final class DeviceJoinCommand extends AionCommand {
         if (!name.isEmpty()) {
             setDeviceName(api);
         }
-        Map<String, Json> body = allowOption.requestBody();
-        body.put("code", Json.of(String.join("", codeParts)));
+        Json body = allowOption.requestBody().with("code", Json.of(String.join("", codeParts)));
         if (manage) {
-            body.put("manage", new Json.Bool(true));
+            body = body.with("manage", new Json.Bool(true));
         }
-        Json device = api.send("POST", "/api/trust", new Json.Obj(body));
+        Json device = api.send("POST", "/api/trust", body);
         env().println("joined " + device.text("name"));
         if (manage) {
             AllowOption.printManagePermission(env(), device);

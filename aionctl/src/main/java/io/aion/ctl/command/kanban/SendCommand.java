@@ -11,9 +11,7 @@ import io.aion.ctl.json.Json;
 import io.aion.ctl.json.JsonReader;
 import io.aion.ctl.output.Table;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -55,17 +53,18 @@ public final class SendCommand extends AionCommand {
 
     @Override
     protected ExitCode run(AionApi api) {
-        Map<String, Json> kanban = new LinkedHashMap<>();
+        Json kanban = Json.NULL;
         if (!files.isEmpty()) {
-            kanban.put("fileList", new Json.Arr(files.stream().map(Json::of).toList()));
+            kanban = kanban.with(
+                    "fileList", new Json.Arr(files.stream().map(Json::of).toList()));
         }
         if (dataPath != null) {
-            kanban.put("dataPath", Json.of(dataPath));
+            kanban = kanban.with("dataPath", Json.of(dataPath));
         }
-        kanban.put("metadata", parseMetadata());
+        kanban = kanban.with("metadata", parseMetadata());
         String path = "/api/services/" + AionApi.urlEncode(CommandAliases.serviceName(service)) + "/" + instanceNumber
                 + "/kanban";
-        Json response = api.send("POST", path, new Json.Obj(kanban));
+        Json response = api.send("POST", path, kanban);
         output.show(
                 env(),
                 response,
