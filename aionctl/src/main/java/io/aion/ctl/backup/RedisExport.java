@@ -20,7 +20,7 @@ import redis.clients.jedis.exceptions.JedisException;
  * older version can't load a newer RDB dump. Reads in small pages where possible, because each command blocks other
  * clients.
  */
-final class RedisExport {
+record RedisExport(Jedis redis, RedisCommandWriter writer) {
 
     private static final int TIMEOUT_MILLIS = 120_000;
     private static final String PAGE_SIZE = "32";
@@ -31,16 +31,8 @@ final class RedisExport {
      */
     private static final Duration POD_CONNECT_TIMEOUT = Duration.ofMinutes(1);
 
-    private final Jedis redis;
-    private final RedisCommandWriter writer;
-
     private interface PageHandler {
         void accept(List<String> items) throws IOException;
-    }
-
-    private RedisExport(Jedis redis, RedisCommandWriter writer) {
-        this.redis = redis;
-        this.writer = writer;
     }
 
     static void write(URI redisUrl, DeviceFolders device, OutputStream file) throws IOException {

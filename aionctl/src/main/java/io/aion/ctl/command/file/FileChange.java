@@ -87,7 +87,7 @@ public final class FileChange {
      */
     FileResponse submitAndPrint(AionApi api, String method, String path, String noChangeMessage) {
         FileResponse response = submit(api, method, path);
-        Json body = response.json();
+        Json body = response.body();
         response.printFaults(env);
         if (response.hasErrors()) {
             if (!output.isTable()) {

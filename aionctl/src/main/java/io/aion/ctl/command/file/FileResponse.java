@@ -16,21 +16,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Interprets and formats AION's response to a submitted services.yml: its errors, warnings and changes. */
-public final class FileResponse {
+public record FileResponse(Json body, String fileName) {
 
     private static final int MAX_NAMES_SHOWN = 10;
-
-    private final Json body;
-    private final String fileName;
-
-    FileResponse(Json body, String fileName) {
-        this.body = body;
-        this.fileName = fileName;
-    }
-
-    Json json() {
-        return body;
-    }
 
     boolean stopsAllServices() {
         return body.at("endsEverything").isTrue();

@@ -12,13 +12,7 @@ import java.util.List;
  * <p>A cycle is the period within which an instance must send or handle each kanban. The statistics say how often the
  * instance was on time.
  */
-final class InstanceCycles {
-
-    private final List<Json> statistics;
-
-    private InstanceCycles(List<Json> statistics) {
-        this.statistics = statistics;
-    }
+record InstanceCycles(List<Json> statistics) {
 
     /** Fetches the statistics. Ignores a failure, so that the instances' states are still shown. */
     static InstanceCycles fetch(AionApi api) {
