@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * Validates a page's {@code show}, the list of widgets on a generated dashboard. Finds entries that mix incompatible
  * keys, or refer to something that can't be read or written.
  */
-final class ShowChecks {
+record ShowChecks(ServicesDraft draft, Faults faults) {
 
     /**
      * The maximum number of curves (time-series charts) on all pages. The history of each curve takes 114 KB of memory.
@@ -52,15 +52,6 @@ final class ShowChecks {
      * there may also be JSON or an array.
      */
     private static final Pattern PLACEHOLDER = Pattern.compile("(?U)(?<!\\$)\\{([^\\W\\d]\\w*)}");
-
-    private final ServicesDraft draft;
-
-    private final Faults faults;
-
-    ShowChecks(ServicesDraft draft, Faults faults) {
-        this.draft = draft;
-        this.faults = faults;
-    }
 
     void check() {
         for (UserPage page : draft.file().pages().values()) {

@@ -26,13 +26,7 @@ import org.yaml.snakeyaml.nodes.Tag;
  * {@code label} is the value's key, which messages show. Messages mask the secrets that {@code Secrets} recognizes in a
  * value.
  */
-public final class ScalarReader {
-
-    private final Faults faults;
-
-    ScalarReader(Faults faults) {
-        this.faults = faults;
-    }
+public record ScalarReader(Faults faults) {
 
     Optional<ParsedItem> readBoolean(ScalarNode node, String label) {
         Optional<Boolean> value = Scalars.parseBoolean(node.getValue());

@@ -20,7 +20,7 @@ import org.yaml.snakeyaml.nodes.Tag;
  * Warns about valid values that YAML probably reads differently than the user intended, such as an unquoted {@code #}
  * or {@code &}.
  */
-final class ValueWarnings {
+record ValueWarnings(YamlDocument document, Faults faults) {
 
     private static final String QUOTE_HINT = "put quotes around the value to keep it unchanged";
     /**
@@ -28,14 +28,6 @@ final class ValueWarnings {
      * after the '#', or several words.
      */
     private static final Pattern HASH_WORD = Pattern.compile("\\s+#\\S+\\s*");
-
-    private final YamlDocument document;
-    private final Faults faults;
-
-    ValueWarnings(YamlDocument document, Faults faults) {
-        this.document = document;
-        this.faults = faults;
-    }
 
     void check(Entry entry, Shape shape) {
         if (!(entry.value() instanceof ScalarNode value)) {

@@ -14,16 +14,10 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
 
 /** Lists the entries of a YAML mapping. It resolves {@code <<} merges and reports duplicate keys. */
-public final class MappingEntries {
+public record MappingEntries(Faults faults) {
 
     /** One entry, with the position of its key. */
     public record Entry(String key, FilePosition position, Node value) {}
-
-    private final Faults faults;
-
-    public MappingEntries(Faults faults) {
-        this.faults = faults;
-    }
 
     /** Returns the mapping's own entries in order, followed by the merged ones. The first of duplicate keys wins. */
     public List<Entry> read(MappingNode mapping) {
