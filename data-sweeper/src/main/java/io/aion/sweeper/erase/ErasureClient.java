@@ -11,19 +11,11 @@ import java.net.UnknownHostException;
 import java.time.Duration;
 
 /** Calls the AION services that store personal data, over HTTP. */
-public final class ErasureClient {
+public record ErasureClient(PersonalDataService.Addresses addresses, ApiToken token) {
 
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
     /** Searching all log lines takes a minute or two. */
     private static final Duration RESPONSE_TIMEOUT = Duration.ofMinutes(10);
-
-    private final PersonalDataService.Addresses addresses;
-    private final ApiToken token;
-
-    public ErasureClient(PersonalDataService.Addresses addresses, ApiToken token) {
-        this.addresses = addresses;
-        this.token = token;
-    }
 
     /**
      * Posts a request to a service and parses the response.

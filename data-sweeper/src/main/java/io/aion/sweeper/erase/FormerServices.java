@@ -29,7 +29,7 @@ import tools.jackson.databind.json.JsonMapper;
  * Remembers the {@code personalData} settings of removed or renamed microservices, because their data is still on disk
  * and in the log. Only one thread may write, but any thread may call {@link #personFields}.
  */
-final class FormerServices {
+record FormerServices(AtomicFile file) {
 
     private static final Logger log = LoggerFactory.getLogger(FormerServices.class);
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{([^{}?\\[]+)");
@@ -38,12 +38,6 @@ final class FormerServices {
      * Limits the file to about 200 kB. Beyond the limit, the microservices that were removed longest ago are dropped.
      */
     private static final int MAX_ENTRIES = 1_000;
-
-    private final AtomicFile file;
-
-    FormerServices(AtomicFile file) {
-        this.file = file;
-    }
 
     /**
      * The stored settings of a microservice with personal data.

@@ -14,28 +14,15 @@ import org.slf4j.LoggerFactory;
  * Writes filler messages (padding) to RabbitMQ's log stream once a day, so that erased personal data does not stay
  * there. RabbitMQ drops expired messages only when it starts a new segment, which takes months on a quiet device. See
  * {@link LogStreamCleaner}.
+ *
+ * @param marker the file whose modification time records the last daily run, even if that run needed no padding
  */
-final class LogPadding {
+record LogPadding(AtomicFile marker, ErasureClient client, LogStreamCleaner logStream) {
 
     private static final Logger log = LoggerFactory.getLogger(LogPadding.class);
 
     /** Padding is rare, because it writes 10 MB each time. */
     private static final Duration INTERVAL = Duration.ofDays(1);
-
-    private final AtomicFile marker;
-    private final ErasureClient client;
-    private final LogStreamCleaner logStream;
-
-    /**
-     * Creates an instance.
-     *
-     * @param marker the file whose modification time records the last daily run, even if that run needed no padding
-     */
-    LogPadding(AtomicFile marker, ErasureClient client, LogStreamCleaner logStream) {
-        this.marker = marker;
-        this.client = client;
-        this.logStream = logStream;
-    }
 
     /**
      * Pads the stream if a day has passed and personal data may be in it. The stream may hold such data while an

@@ -29,7 +29,7 @@ import java.util.concurrent.TimeoutException;
  * stream cannot delete single messages. RabbitMQ drops whole segments by age, and only when it starts a new segment.
  * That takes months on a quiet device, so this class pads the current segment.
  */
-public final class LogStreamCleaner {
+public record LogStreamCleaner(BrokerAddress address, Clock clock, int segmentBytes) {
 
     private static final int PADDING_MESSAGE_BYTES = 100_000;
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -39,19 +39,9 @@ public final class LogStreamCleaner {
     private static final LogReaderSettings READER_SETTINGS = new LogReaderSettings(
             Names.LOG_STREAM, 64, Duration.ofMillis(5), 64, 1 << 20, Duration.ZERO, TIMEOUT, TIMEOUT, TIMEOUT);
 
-    private final BrokerAddress address;
-    private final Clock clock;
-    private final int segmentBytes;
-
     /** Creates an instance for the log stream of the given RabbitMQ. */
     public LogStreamCleaner(BrokerAddress address, Clock clock) {
         this(address, clock, LogReaderSettings.MAX_SEGMENT_BYTES);
-    }
-
-    LogStreamCleaner(BrokerAddress address, Clock clock, int segmentBytes) {
-        this.address = address;
-        this.clock = clock;
-        this.segmentBytes = segmentBytes;
     }
 
     /**

@@ -20,7 +20,7 @@ import org.mariadb.jdbc.Driver;
  * AION), the table {@code data_sweeper_ignore_tables} lists the columns that contain the paths. The driver is loaded on
  * first use.
  */
-public final class IgnoreTableReader {
+public record IgnoreTableReader(Path secretsDir, DataPaths dataPaths, int maxPaths) {
 
     /** Limits the hashes of the paths to 16 MB. */
     private static final int MAX_PATHS = 2_000_000;
@@ -41,10 +41,6 @@ public final class IgnoreTableReader {
                     + " Copy public_key.pem from MySQL's data directory to AION_HOME/secrets/mysql-key, and add publicKey: '${secret:mysql-key}'"
                     + " to 'database'";
 
-    private final Path secretsDir;
-    private final DataPaths dataPaths;
-    private final int maxPaths;
-
     /**
      * Creates a reader.
      *
@@ -53,12 +49,6 @@ public final class IgnoreTableReader {
      */
     public IgnoreTableReader(Path secretsDir, DataPaths dataPaths) {
         this(secretsDir, dataPaths, MAX_PATHS);
-    }
-
-    IgnoreTableReader(Path secretsDir, DataPaths dataPaths, int maxPaths) {
-        this.secretsDir = secretsDir;
-        this.dataPaths = dataPaths;
-        this.maxPaths = maxPaths;
     }
 
     private record Column(String table, String name) {

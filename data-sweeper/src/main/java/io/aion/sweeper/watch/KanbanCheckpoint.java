@@ -22,17 +22,11 @@ import java.util.zip.CheckedOutputStream;
  * Stores the data-sweeper's view of the kanban log in a file, so that it survives a restart. The file records which
  * files are still needed by queued kanban, when each file was last needed, and how far the log has been read.
  */
-final class KanbanCheckpoint {
+record KanbanCheckpoint(Path file) {
 
     private static final int VERSION = 2;
     /** The earlier format, which lacks the last uses of files. */
     private static final int VERSION_WITHOUT_LAST_USES = 1;
-
-    private final Path file;
-
-    KanbanCheckpoint(Path file) {
-        this.file = file;
-    }
 
     /**
      * The reading progress in the log.
