@@ -18,19 +18,11 @@ import org.slf4j.LoggerFactory;
  * Writes audit entries for changes that no API request records: upgrades of this device or its workers, and a
  * services.yml that was edited or rolled back.
  */
-public final class NonApiChangeAuditor {
+public record NonApiChangeAuditor(AuditLog auditLog, AionHome home) {
 
     private static final Logger LOG = LoggerFactory.getLogger(NonApiChangeAuditor.class);
     /** The values of {@link Author#via} for an edited file, a rolled-back roll-out, and the original AION's aionctl. */
     private static final Set<String> NON_API_SOURCES = Set.of("file", "rollout", "original");
-
-    private final AuditLog auditLog;
-    private final AionHome home;
-
-    public NonApiChangeAuditor(AuditLog auditLog, AionHome home) {
-        this.auditLog = auditLog;
-        this.home = home;
-    }
 
     /** Records AION's version if it differs from that of the last start. */
     public void recordVersion(String version) {

@@ -26,19 +26,7 @@ import java.util.stream.Stream;
  * program folder, and <em>pins</em> the folder by writing the snapshot's version ID into the text. That step is slow,
  * so it runs outside the lock of {@link DesiredFile}, which is also needed to process the workers' reports.
  */
-public final class ProgramApplier {
-
-    private final DesiredFile desiredFile;
-    private final DesiredSettings settings;
-    private final FleetStore store;
-    private final Workers workers;
-
-    public ProgramApplier(DesiredFile desiredFile, DesiredSettings settings, FleetStore store, Workers workers) {
-        this.desiredFile = desiredFile;
-        this.settings = settings;
-        this.store = store;
-        this.workers = workers;
-    }
+public record ProgramApplier(DesiredFile desiredFile, DesiredSettings settings, FleetStore store, Workers workers) {
 
     /**
      * Previews what {@link #apply} would change.

@@ -16,8 +16,13 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.NullNode;
 
-/** Sends a master's HTTP requests to one device of its fleet or to all, including the master itself. */
-public final class DeviceCalls {
+/**
+ * Sends a master's HTTP requests to one device of its fleet or to all, including the master itself.
+ *
+ * @param localDeviceName provides this device's current name
+ */
+public record DeviceCalls(
+        WorkerLinks links, ServiceBrokerClient broker, DeviceApi api, Supplier<String> localDeviceName) {
 
     /** The timeout for querying all devices. It is half of aionctl's timeout. */
     private static final Duration BROADCAST_TIMEOUT = Duration.ofSeconds(5);
@@ -29,11 +34,6 @@ public final class DeviceCalls {
     private static final int MAX_TOTAL_RESPONSE_BYTES = 8 << 20;
 
     private static final int MIN_BYTES_PER_DEVICE = 64 << 10;
-
-    private final WorkerLinks links;
-    private final ServiceBrokerClient broker;
-    private final DeviceApi api;
-    private final Supplier<String> localDeviceName;
 
     /**
      * One device's response to a request that went to all devices.
@@ -56,18 +56,6 @@ public final class DeviceCalls {
         boolean hasDefiniteAnswer() {
             return status == 200 || status == 404;
         }
-    }
-
-    /**
-     * Creates an instance.
-     *
-     * @param localDeviceName provides this device's current name
-     */
-    public DeviceCalls(WorkerLinks links, ServiceBrokerClient broker, DeviceApi api, Supplier<String> localDeviceName) {
-        this.links = links;
-        this.broker = broker;
-        this.api = api;
-        this.localDeviceName = localDeviceName;
     }
 
     /**

@@ -27,7 +27,7 @@ import org.springframework.util.FileSystemUtils;
  * {@code node_modules}, and unchanged files keep their timestamps. A program's {@code run} script therefore reinstalls
  * packages only if their list has changed.
  */
-final class ProgramUnpacker {
+record ProgramUnpacker(ProgramStore store) {
 
     /**
      * Files of this size or more become read-only hard links, unless they are executable. All other files are copied,
@@ -40,12 +40,6 @@ final class ProgramUnpacker {
     /** The files into which pip writes the path of the environment or of the program. */
     private static final Pattern FILES_WITH_PATHS =
             Pattern.compile("bin/[^/]+|.*/(?:[^/]+\\.pth|__editable__[^/]*\\.py)");
-
-    private final ProgramStore store;
-
-    ProgramUnpacker(ProgramStore store) {
-        this.store = store;
-    }
 
     /**
      * Unpacks a version.
