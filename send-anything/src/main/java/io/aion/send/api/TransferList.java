@@ -16,35 +16,22 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the status of the transfers to and from each device, including why kanban are waiting. */
-public final class TransferList {
+/**
+ * Builds the status of the transfers to and from each device, including why kanban are waiting.
+ *
+ * @param deviceNames provides the device names in services.yml
+ * @param queueCounter returns the number of kanban in the given queues, or empty if unknown
+ */
+public record TransferList(
+        Supplier<Set<String>> deviceNames,
+        DeviceSenders senders,
+        Transfers transfers,
+        Function<Collection<String>, Optional<Long>> queueCounter) {
 
     /**
      * The status of a device to which this device sends nothing: not paused, not busy, and without a reason to wait.
      */
     private static final DeviceSenderStatus NO_SENDER = new DeviceSenderStatus(false, false, Long.MAX_VALUE, "");
-
-    private final Supplier<Set<String>> deviceNames;
-    private final DeviceSenders senders;
-    private final Transfers transfers;
-    private final Function<Collection<String>, Optional<Long>> queueCounter;
-
-    /**
-     * Creates a list that is computed on demand.
-     *
-     * @param deviceNames provides the device names in services.yml
-     * @param queueCounter returns the number of kanban in the given queues, or empty if unknown
-     */
-    public TransferList(
-            Supplier<Set<String>> deviceNames,
-            DeviceSenders senders,
-            Transfers transfers,
-            Function<Collection<String>, Optional<Long>> queueCounter) {
-        this.deviceNames = deviceNames;
-        this.senders = senders;
-        this.transfers = transfers;
-        this.queueCounter = queueCounter;
-    }
 
     /**
      * The transfer status of another device.

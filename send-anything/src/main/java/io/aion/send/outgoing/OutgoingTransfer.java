@@ -19,30 +19,16 @@ import org.jspecify.annotations.Nullable;
  * Sends the files of one kanban (message) to another device, with retries. Each attempt offers the files, learns which
  * chunks are missing, sends those, and waits for the answer. The first attempt of a small transfer is pipelined
  * instead: it sends all chunks right after the offer, and handles the answer asynchronously.
+ *
+ * @param filesStored completes with the instance that owns the files on the other device, or an empty string if
+ *     there are no files
  */
-final class OutgoingTransfer {
-
-    private final OutgoingTransfers transfers;
-    private final Peer.DeviceQueue queue;
-    private final Delivery delivery;
-    private final Transfer progress;
-    /**
-     * Completes with the instance that owns the files on the other device, or an empty string if there are no files.
-     */
-    private final CompletableFuture<String> filesStored;
-
-    OutgoingTransfer(
-            OutgoingTransfers transfers,
-            Peer.DeviceQueue queue,
-            Delivery delivery,
-            Transfer progress,
-            CompletableFuture<String> filesStored) {
-        this.transfers = transfers;
-        this.queue = queue;
-        this.delivery = delivery;
-        this.progress = progress;
-        this.filesStored = filesStored;
-    }
+record OutgoingTransfer(
+        OutgoingTransfers transfers,
+        Peer.DeviceQueue queue,
+        Delivery delivery,
+        Transfer progress,
+        CompletableFuture<String> filesStored) {
 
     /**
      * Retries until the files are stored or the transfer fails permanently. After a pipelined attempt, it returns
