@@ -8,19 +8,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.net.HttpURLConnection;
 
 /** Labels the pod of the leader, so that the Kubernetes Service routes requests to it. */
-final class LeaderLabel {
-
-    private final KubernetesClient client;
-    private final String namespace;
-    private final String podName;
-    private final String label;
-
-    LeaderLabel(KubernetesClient client, String namespace, String podName, String label) {
-        this.client = client;
-        this.namespace = namespace;
-        this.podName = podName;
-        this.label = label;
-    }
+record LeaderLabel(KubernetesClient client, String namespace, String podName, String label) {
 
     /** Adds the label to this pod and removes it from all other pods. */
     void claim() {

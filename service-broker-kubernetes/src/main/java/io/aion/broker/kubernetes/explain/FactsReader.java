@@ -23,22 +23,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Reads the Kubernetes objects and events that are needed to diagnose an instance. */
-final class FactsReader {
+record FactsReader(KubernetesClient client, String namespace, int pageSize, Clock clock) {
 
     /** The number of pods whose events are read: the current pod and its terminating predecessor. */
     private static final int MAX_PODS = 2;
-
-    private final KubernetesClient client;
-    private final String namespace;
-    private final int pageSize;
-    private final Clock clock;
-
-    FactsReader(KubernetesClient client, String namespace, int pageSize, Clock clock) {
-        this.client = client;
-        this.namespace = namespace;
-        this.pageSize = pageSize;
-        this.clock = clock;
-    }
 
     /**
      * Reads the facts about one instance.
