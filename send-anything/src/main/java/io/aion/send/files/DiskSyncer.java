@@ -52,7 +52,7 @@ final class DiskSyncer implements AutoCloseable {
         private volatile Runnable onSynced = () -> {};
         private int fileCount;
         /** Syncs the files that were closed without an individual sync. */
-        private @Nullable FileSystemSync fileSystemSync;
+        private @Nullable LinuxFile fileSystemSync;
 
         private SyncBatch(int pendingEvents) {
             this.pendingEvents = new AtomicInteger(pendingEvents);
@@ -115,13 +115,13 @@ final class DiskSyncer implements AutoCloseable {
                 callback.run();
                 next.countDown();
             };
-            FileSystemSync detached = detachFileSystemSync();
+            LinuxFile detached = detachFileSystemSync();
             if (detached == null) {
                 countDown();
             } else {
                 executor.execute(() -> {
                     try (detached) {
-                        detached.sync();
+                        detached.syncFileSystem();
                     } catch (IOException e) {
                         failure = e;
                     } finally {
@@ -134,14 +134,14 @@ final class DiskSyncer implements AutoCloseable {
 
         /** Releases the resources of a batch that was not ended. */
         void discard() {
-            FileSystemSync detached = detachFileSystemSync();
+            LinuxFile detached = detachFileSystemSync();
             if (detached != null) {
                 detached.close();
             }
         }
 
-        private synchronized @Nullable FileSystemSync detachFileSystemSync() {
-            FileSystemSync detached = fileSystemSync;
+        private synchronized @Nullable LinuxFile detachFileSystemSync() {
+            LinuxFile detached = fileSystemSync;
             fileSystemSync = null;
             return detached;
         }

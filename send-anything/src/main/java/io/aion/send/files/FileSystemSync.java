@@ -9,10 +9,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Syncs a whole file system with Linux's {@code syncfs}. For thousands of small files, this needs one journal commit
- * instead of one per file.
+ * Decides whether a whole file system can be synced with Linux's {@code syncfs}. For thousands of small files, this
+ * needs one journal commit instead of one per file.
  */
-final class FileSystemSync implements AutoCloseable {
+final class FileSystemSync {
 
     private static final Pattern VERSION_PATTERN = Pattern.compile("(\\d+)\\.(\\d+).*");
     /** Linux 5.8, as major * 1,000 + minor. Before that version, {@code syncfs} did not report write errors. */
@@ -25,11 +25,7 @@ final class FileSystemSync implements AutoCloseable {
 
     private static final boolean KERNEL_SUPPORTED = isKernelSupported();
 
-    private final LinuxFile folder;
-
-    private FileSystemSync(LinuxFile folder) {
-        this.folder = folder;
-    }
+    private FileSystemSync() {}
 
     private static boolean isKernelSupported() {
         Matcher version = VERSION_PATTERN.matcher(System.getProperty("os.version"));
@@ -39,25 +35,16 @@ final class FileSystemSync implements AutoCloseable {
     }
 
     /**
-     * Opens the file system that holds the folder. {@link #sync} reports the write errors that occur after this call.
+     * Opens the file system that holds the folder. {@link LinuxFile#syncFileSystem} reports the write errors that
+     * occur after this call.
      *
      * @return empty if {@code syncfs} is unavailable or unreliable
      */
-    static Optional<FileSystemSync> open(Path folder) throws IOException {
+    static Optional<LinuxFile> open(Path folder) throws IOException {
         return KERNEL_SUPPORTED
                         && SUPPORTED_FILE_SYSTEMS.contains(
                                 Files.getFileStore(folder).type())
-                ? LinuxFile.open(folder).map(FileSystemSync::new)
+                ? LinuxFile.open(folder)
                 : Optional.empty();
-    }
-
-    /** Waits until all earlier writes are on disk. */
-    void sync() throws IOException {
-        folder.syncFileSystem();
-    }
-
-    @Override
-    public void close() {
-        folder.close();
     }
 }

@@ -65,7 +65,7 @@ class DiskSyncerTest {
         }
     }
 
-    private boolean closeAndReturnTrue(FileSystemSync disk) {
+    private boolean closeAndReturnTrue(LinuxFile disk) {
         disk.close();
         return true;
     }
