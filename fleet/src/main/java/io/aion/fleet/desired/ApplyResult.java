@@ -127,23 +127,11 @@ public record ApplyResult(
                 changed, faults, changes, workers, pipelineBefore, pipelineAfter, endsEverything, use, addresses);
     }
 
-    public ApplyResult withFaults(List<Fault> newFaults) {
+    /** Returns a copy with other faults and changes. */
+    public ApplyResult with(List<Fault> newFaults, List<Change> newChanges) {
         return new ApplyResult(
                 changed,
                 newFaults,
-                changes,
-                workers,
-                pipelineBefore,
-                pipelineAfter,
-                endsEverything,
-                servicesDir,
-                addresses);
-    }
-
-    public ApplyResult withChanges(List<Change> newChanges) {
-        return new ApplyResult(
-                changed,
-                faults,
                 newChanges,
                 workers,
                 pipelineBefore,

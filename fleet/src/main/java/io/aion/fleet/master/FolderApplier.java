@@ -163,7 +163,7 @@ public final class FolderApplier {
                 case SAME -> {}
             }
         }
-        return result.wasRejected() ? result : result.withChanges(changes).withFaults(faults);
+        return result.wasRejected() ? result : result.with(faults, changes);
     }
 
     private static Fault keptFileWarning(FileStep step) {

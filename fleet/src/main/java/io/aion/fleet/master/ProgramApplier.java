@@ -83,7 +83,9 @@ public record ProgramApplier(DesiredFile desiredFile, DesiredSettings settings, 
         List<Fault> allFaults = Stream.of(result.faults(), pinned.faults().values(), unknownPartWarnings())
                 .flatMap(Collection::stream)
                 .toList();
-        return ApplyResult.containsError(allFaults) ? new ApplyResult(false, allFaults) : result.withFaults(allFaults);
+        return ApplyResult.containsError(allFaults)
+                ? new ApplyResult(false, allFaults)
+                : result.with(allFaults, result.changes());
     }
 
     /**
