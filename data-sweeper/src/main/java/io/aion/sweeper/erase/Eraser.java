@@ -6,7 +6,6 @@ import io.aion.spring.AtomicFile;
 import io.aion.spring.SerialScheduler;
 import io.aion.spring.ServicesView;
 import io.aion.spring.erase.ErasureCriteria;
-import io.aion.spring.erase.ErasureResponse;
 import io.aion.spring.erase.LogCalls;
 import io.aion.spring.erase.LogCalls.Ref;
 import io.aion.spring.erase.ServiceTimeRange;
@@ -277,11 +276,7 @@ public final class Eraser implements AutoCloseable {
         try {
             // Mark the kanban in the log, but do not remove them yet. The next attempt erases them.
             for (List<Ref> batch : ErasureCriteria.batches(notice.get().kanban())) {
-                client.post(
-                        PersonalDataService.KANBAN_REPLICATOR,
-                        LogCalls.MARK_PATH,
-                        new LogCalls.MarkRequest(id, batch, false),
-                        ErasureResponse.class);
+                client.changeLog(LogCalls.MARK_PATH, new LogCalls.MarkRequest(id, batch, false));
             }
             erasures.put(erasures.get(id)
                     .orElseGet(() -> Erasure.of(id, clock.instant().truncatedTo(ChronoUnit.MILLIS), null, null))

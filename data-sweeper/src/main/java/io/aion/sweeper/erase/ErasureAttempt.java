@@ -5,7 +5,6 @@ import io.aion.services.Microservice;
 import io.aion.services.PersonalData;
 import io.aion.services.ServicesFile;
 import io.aion.spring.erase.ErasureCriteria;
-import io.aion.spring.erase.ErasureResponse;
 import io.aion.spring.erase.LogCalls;
 import io.aion.spring.erase.LogCalls.Item;
 import io.aion.spring.erase.LogCalls.Ref;
@@ -209,15 +208,10 @@ final class ErasureAttempt {
      * a kanban from expiring before its files are deleted. Returns the number of removed kanban.
      */
     private long markInLog(List<Item> batch, boolean remove) throws IOException {
-        return batch.isEmpty()
+        List<Ref> refs = batch.stream().map(Item::ref).toList();
+        return refs.isEmpty()
                 ? 0
-                : client.post(
-                                PersonalDataService.KANBAN_REPLICATOR,
-                                LogCalls.MARK_PATH,
-                                new LogCalls.MarkRequest(
-                                        erasureId, batch.stream().map(Item::ref).toList(), remove),
-                                ErasureResponse.class)
-                        .gone();
+                : client.changeLog(LogCalls.MARK_PATH, new LogCalls.MarkRequest(erasureId, refs, remove));
     }
 
     /**

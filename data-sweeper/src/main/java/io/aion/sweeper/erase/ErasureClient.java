@@ -3,6 +3,7 @@ package io.aion.sweeper.erase;
 import io.aion.spring.ApiToken;
 import io.aion.spring.ServiceClient;
 import io.aion.spring.ServiceResponse;
+import io.aion.spring.erase.ErasureResponse;
 import java.io.IOException;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
@@ -33,5 +34,11 @@ public record ErasureClient(PersonalDataService.Addresses addresses, ApiToken to
         } catch (IOException e) {
             throw new IOException(target.serviceName() + " can't erase the data now: " + e.getMessage(), e);
         }
+    }
+
+    /** Asks the kanban-replicator to change the kanban log, and returns the number of entries that it removed. */
+    long changeLog(String path, Object body) throws IOException {
+        return post(PersonalDataService.KANBAN_REPLICATOR, path, body, ErasureResponse.class)
+                .gone();
     }
 }

@@ -1,7 +1,6 @@
 package io.aion.sweeper.erase;
 
 import io.aion.spring.AtomicFile;
-import io.aion.spring.erase.ErasureResponse;
 import io.aion.spring.erase.LogCalls;
 import java.io.IOException;
 import java.time.Duration;
@@ -43,8 +42,7 @@ record LogPadding(AtomicFile marker, ErasureClient client, LogStreamCleaner logS
             // The replicator records which kanban each erasure has removed. Let it delete these records for all
             // erasures that are no longer open. The call also tests that the replicator is available: if it throws,
             // nothing is padded.
-            client.post(
-                    PersonalDataService.KANBAN_REPLICATOR, LogCalls.DELETE_MARKS_PATH, openIds, ErasureResponse.class);
+            client.changeLog(LogCalls.DELETE_MARKS_PATH, openIds);
             if (!openIds.isEmpty() || !retention.statuses().isEmpty()) {
                 logStream.pad();
             }

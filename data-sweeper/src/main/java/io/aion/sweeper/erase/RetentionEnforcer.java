@@ -3,7 +3,6 @@ package io.aion.sweeper.erase;
 import io.aion.services.PersonalData;
 import io.aion.services.ServicesFile;
 import io.aion.spring.erase.ErasureCriteria;
-import io.aion.spring.erase.ErasureResponse;
 import io.aion.spring.erase.LogCalls;
 import io.aion.spring.erase.ServiceTimeRange;
 import io.aion.sweeper.rules.SweepTime;
@@ -85,13 +84,7 @@ final class RetentionEnforcer {
                 Instant.ofEpochMilli(now.trustedNow() - retention.toMillis()));
         // Erase the expired kanban from the log, and count them. A failure is recorded as a reason to retry.
         long[] kanbanCount = {0};
-        run.retryReasons()
-                .attempt(() -> kanbanCount[0] = client.post(
-                                PersonalDataService.KANBAN_REPLICATOR,
-                                LogCalls.REMOVE_SPAN_PATH,
-                                expired,
-                                ErasureResponse.class)
-                        .gone());
+        run.retryReasons().attempt(() -> kanbanCount[0] = client.changeLog(LogCalls.REMOVE_SPAN_PATH, expired));
         RemoteErasure remote = new RemoteErasure(client, dataPaths, run);
         ErasureCriteria criteria = new ErasureCriteria(null, expired, expired.to(), List.of(), false);
         new OutputLogs(fileEraser.dataFolder()).erase(criteria, expired::contains, run::addUnerasable);
