@@ -5,6 +5,7 @@ import io.aion.broker.kubernetes.objects.Containers;
 import io.aion.broker.kubernetes.objects.Labels;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.KubernetesResourceList;
 import io.fabric8.kubernetes.api.model.ListOptions;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.api.model.Node;
@@ -13,6 +14,7 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.MixedOperation;
 import java.net.HttpURLConnection;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -36,24 +38,9 @@ record FactsReader(KubernetesClient client, String namespace, int pageSize, Cloc
      */
     PodFacts read(InstanceId id, String refusal, List<String> permissionErrors) {
         Map<String, String> labels = Labels.of(id);
-        List<Deployment> deployments = client.apps()
-                .deployments()
-                .inNamespace(namespace)
-                .withLabels(labels)
-                .list(listOptions())
-                .getItems();
-        List<Job> jobs = client.batch()
-                .v1()
-                .jobs()
-                .inNamespace(namespace)
-                .withLabels(labels)
-                .list(listOptions())
-                .getItems();
-        List<Pod> pods = client.pods()
-                .inNamespace(namespace)
-                .withLabels(labels)
-                .list(listOptions())
-                .getItems();
+        List<Deployment> deployments = list(client.apps().deployments(), labels);
+        List<Job> jobs = list(client.batch().v1().jobs(), labels);
+        List<Pod> pods = list(client.pods(), labels);
         Optional<Deployment> deployment = deployments.stream().findFirst();
         Optional<Job> job = deployment.isPresent()
                 ? Optional.empty()
@@ -72,6 +59,15 @@ record FactsReader(KubernetesClient client, String namespace, int pageSize, Cloc
                                 .limit(MAX_PODS))
                 .forEach(object -> events.addAll(readEvents(object, permissionErrors)));
         return new PodFacts(id, deployment, job, ownedPods, events, readNodes(), refusal, clock.instant());
+    }
+
+    private <T extends HasMetadata> List<T> list(
+            MixedOperation<T, ? extends KubernetesResourceList<T>, ?> resources, Map<String, String> labels) {
+        return resources
+                .inNamespace(namespace)
+                .withLabels(labels)
+                .list(listOptions())
+                .getItems();
     }
 
     /**
