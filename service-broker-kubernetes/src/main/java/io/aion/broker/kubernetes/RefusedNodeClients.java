@@ -91,7 +91,7 @@ final class RefusedNodeClients {
         // While a container waits for its restart, Kubernetes serves the log of its last run.
         Optional<ContainerStateTerminated> end = Optional.ofNullable(
                         container.getState().getTerminated())
-                .or(() -> Optional.ofNullable(container.getLastState()).map(state -> state.getTerminated()));
+                .or(() -> Containers.lastTermination(container));
         return end.flatMap(ended -> Containers.parseTime(ended.getFinishedAt())
                 .flatMap(endedAt -> shortRunTime(ended.getStartedAt(), endedAt))
                 .map(_ -> ended.getFinishedAt()));

@@ -62,7 +62,7 @@ final class ContainerCauses {
         String message = Objects.toString(waiting.getMessage(), "");
         return switch (reason) {
             case "", "PodInitializing", "ContainerCreating" -> diagnoseCreating();
-            case "CrashLoopBackOff" -> lastTermination().flatMap(this::diagnoseTerminated);
+            case "CrashLoopBackOff" -> Containers.lastTermination(status).flatMap(this::diagnoseTerminated);
             case "CreateContainerConfigError" ->
                 Optional.of(
                         ReferenceCauses.diagnose(instanceName, message).orElseGet(() -> creationFailedCause(message)));
@@ -115,21 +115,15 @@ final class ContainerCauses {
                         .isBefore(start));
     }
 
-    private Optional<ContainerStateTerminated> lastTermination() {
-        return status.getLastState() == null
-                ? Optional.empty()
-                : Optional.ofNullable(status.getLastState().getTerminated());
-    }
-
     /** Diagnoses a running container that has recently crashed or is not ready. */
     private Optional<Cause> diagnoseRunning() {
-        boolean hasJustRestarted = lastTermination()
+        boolean hasJustRestarted = Containers.lastTermination(status)
                 .flatMap(termination -> Containers.parseTime(termination.getFinishedAt()))
                 .filter(finishedAt ->
                         finishedAt.plus(PodCauses.RECENT_FAILURE_PERIOD).isAfter(facts.now()))
                 .isPresent();
         if (hasJustRestarted) {
-            return lastTermination().flatMap(this::diagnoseTerminated);
+            return Containers.lastTermination(status).flatMap(this::diagnoseTerminated);
         }
         if (Boolean.FALSE.equals(status.getReady())) {
             String startedAt = status.getState().getRunning() == null

@@ -1,6 +1,7 @@
 package io.aion.broker.kubernetes.objects;
 
 import io.aion.broker.instances.Exit;
+import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.ContainerStateWaiting;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
@@ -90,11 +91,7 @@ public final class Containers {
         if (container.getState() == null || container.getState().getRunning() != null) {
             return Optional.empty();
         }
-        return exitOf(container)
-                .or(() -> container.getLastState() == null
-                        ? Optional.empty()
-                        : Optional.ofNullable(container.getLastState().getTerminated())
-                                .map(Containers::toExit));
+        return exitOf(container).or(() -> lastTermination(container).map(Containers::toExit));
     }
 
     /** Returns the exit of a container, or empty while it is running or waiting. */
@@ -158,5 +155,10 @@ public final class Containers {
         return pod == null || pod.getStatus() == null
                 ? Optional.empty()
                 : pod.getStatus().getContainerStatuses().stream().findFirst();
+    }
+
+    /** Returns how the container's previous run ended, if the container was restarted. */
+    public static Optional<ContainerStateTerminated> lastTermination(ContainerStatus container) {
+        return Optional.ofNullable(container.getLastState()).map(ContainerState::getTerminated);
     }
 }
