@@ -4,7 +4,6 @@ import io.aion.ctl.CommandFailedException;
 import io.aion.ctl.Env;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.command.CommandAliases;
-import io.aion.ctl.command.Durations;
 import io.aion.ctl.command.RootCommand;
 import io.aion.ctl.command.alarm.GetAlarmsCommand;
 import io.aion.ctl.command.alarm.RuleActionCommand;
@@ -65,6 +64,7 @@ import io.aion.ctl.command.web.WebCommand;
 import io.aion.ctl.command.web.WebUserAddCommand;
 import io.aion.ctl.command.web.WebUserListCommand;
 import io.aion.ctl.command.web.WebUserRemoveCommand;
+import io.aion.text.TimeSpans;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -73,6 +73,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
+import picocli.CommandLine.TypeConversionException;
 
 /** Builds the tree of all commands, runs one, and handles usage errors and failures. */
 public final class CommandTree {
@@ -226,7 +227,7 @@ public final class CommandTree {
     }
 
     private static CommandLine configure(Env env, CommandLine commandLine) {
-        commandLine.registerConverter(Duration.class, Durations::parse);
+        commandLine.registerConverter(Duration.class, CommandTree::parseDuration);
         commandLine.setCaseInsensitiveEnumValuesAllowed(true);
         commandLine.setUsageHelpWidth(HELP_WIDTH);
         commandLine.setUsageHelpAutoWidth(false);
@@ -249,5 +250,12 @@ public final class CommandTree {
             return failure.exitCode().code();
         });
         return commandLine;
+    }
+
+    /** Parses durations such as {@code 500ms}, {@code 20s}, {@code 5m} and {@code 2h}. A plain number means seconds. */
+    private static Duration parseDuration(String text) {
+        return TimeSpans.tryParse(text, "s")
+                .orElseThrow(() -> new TypeConversionException(
+                        "'" + text + "' is not a valid duration. Use a value such as 500ms, 20s, 5m or 2h"));
     }
 }
