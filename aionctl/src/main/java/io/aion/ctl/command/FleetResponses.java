@@ -44,14 +44,11 @@ public record FleetResponses(List<Json> responses, String failureReason) {
             }
             throw e;
         }
-        return response.status() == OK
-                ? new FleetResponses(api.parseJson(response).items(), "")
-                : ofFailure(api, response.errorMessage());
-    }
-
-    /** Returns a result that reports the failure, or {@link #NONE} if the device has no workers anyway. */
-    static FleetResponses ofFailure(AionApi api, String reason) {
-        return hasWorkers(api) ? new FleetResponses(List.of(), reason) : NONE;
+        if (response.status() == OK) {
+            return new FleetResponses(api.parseJson(response).items(), "");
+        }
+        // A failure does not matter if the device has no workers anyway.
+        return hasWorkers(api) ? new FleetResponses(List.of(), response.errorMessage()) : NONE;
     }
 
     /** Returns whether the device has workers. Returns false if the request fails. */
