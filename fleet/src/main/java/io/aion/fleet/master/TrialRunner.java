@@ -23,8 +23,10 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * Runs a dry run (a "trial") of a changed services.yml on logged kanban. It starts {@code aionctl try} as a separate
  * process, so that the dry run's memory use and crashes cannot affect AION.
+ *
+ * @param aionUrl provides the loopback URL of this AION
  */
-public final class TrialRunner {
+public record TrialRunner(Path aionctl, Path home, Path servicesDir, Supplier<String> aionUrl) {
 
     private static final Logger log = LoggerFactory.getLogger(TrialRunner.class);
     private static final long KEEP_ALIVE_INTERVAL_MILLIS = 500;
@@ -42,21 +44,10 @@ public final class TrialRunner {
         void onEvent(String event) throws IOException;
     }
 
-    private final Path aionctl;
-    private final Path home;
-    private final Path servicesDir;
-    private final Supplier<String> aionUrl;
-
-    /**
-     * Creates a runner.
-     *
-     * @param aionUrl provides the loopback URL of this AION
-     */
-    public TrialRunner(Path aionctl, Path home, Path servicesDir, Supplier<String> aionUrl) {
-        this.aionctl = aionctl.toAbsolutePath();
-        this.home = home.toAbsolutePath();
-        this.servicesDir = servicesDir;
-        this.aionUrl = aionUrl;
+    /** Makes the paths absolute, because the process runs in another folder. */
+    public TrialRunner {
+        aionctl = aionctl.toAbsolutePath();
+        home = home.toAbsolutePath();
     }
 
     /** Returns why this installation cannot start a dry run, or empty if it can. */
