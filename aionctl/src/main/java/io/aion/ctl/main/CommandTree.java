@@ -35,9 +35,8 @@ import io.aion.ctl.command.fleet.GetTransfersCommand;
 import io.aion.ctl.command.fleet.TransferCancelCommand;
 import io.aion.ctl.command.fleet.TransferPauseCommand;
 import io.aion.ctl.command.fleet.WorkerHoldCommand;
-import io.aion.ctl.command.kanban.DeadDropCommand;
+import io.aion.ctl.command.kanban.DeadChangeCommand;
 import io.aion.ctl.command.kanban.DeadListCommand;
-import io.aion.ctl.command.kanban.DeadResendCommand;
 import io.aion.ctl.command.kanban.DeadShowCommand;
 import io.aion.ctl.command.kanban.GetKanbanCommand;
 import io.aion.ctl.command.kanban.SendCommand;
@@ -131,8 +130,8 @@ public final class CommandTree {
             group("dead", "Manages dead letters: kanban that failed ('dead') or had no receiver ('unrouted')."),
             command("dead list", DeadListCommand.class),
             command("dead show", DeadShowCommand.class),
-            command("dead resend", DeadResendCommand.class),
-            command("dead drop", DeadDropCommand.class),
+            command("dead resend", DeadChangeCommand.Resend.class),
+            command("dead drop", DeadChangeCommand.Drop.class),
             group("alarm", "Acknowledges an alarm, or shelves (suppresses) it for a time."),
             command("alarm seen", RuleActionCommand.Seen.class),
             command("alarm shelve", RuleActionCommand.Shelve.class),

@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
  * dead letter, unless authorization has failed.
  */
 @Command
-abstract class DeadChangeCommand extends AionCommand {
+public abstract class DeadChangeCommand extends AionCommand {
 
     @Parameters(arity = "0..*", paramLabel = "ID", description = "Ids of the kanban.")
     private List<String> ids = new ArrayList<>();
@@ -121,5 +121,27 @@ abstract class DeadChangeCommand extends AionCommand {
 
     private static String pathOf(String id) {
         return "/api/dead/" + AionApi.urlEncode(id);
+    }
+
+    /** Resends dead letters to their original target. */
+    @Command(name = "resend", description = "Sends dead letters to their original target again, with the same id.")
+    public static final class Resend extends DeadChangeCommand {
+
+        @Override
+        String process(AionApi api, String path) {
+            String target = api.send("POST", path + "/resend").text("to");
+            return target.isEmpty() ? "resent" : "resent to " + target;
+        }
+    }
+
+    /** Deletes dead letters. */
+    @Command(name = "drop", description = "Deletes dead letters. This can't be undone.")
+    public static final class Drop extends DeadChangeCommand {
+
+        @Override
+        String process(AionApi api, String path) {
+            api.send("DELETE", path);
+            return "dropped";
+        }
     }
 }
