@@ -29,17 +29,9 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** HTTP API for requesting erasures of personal data and following their progress. */
 @RestController
-public final class ErasureController {
+public record ErasureController(Eraser eraser, Clock clock) {
 
     private static final Pattern SERVICE_NAME = Pattern.compile("[A-Za-z0-9._-]{1,59}");
-
-    private final Eraser eraser;
-    private final Clock clock;
-
-    public ErasureController(Eraser eraser, Clock clock) {
-        this.eraser = eraser;
-        this.clock = clock;
-    }
 
     /**
      * The progress of all erasures.

@@ -26,19 +26,9 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** HTTP API for previewing, running and listing sweeps, and for protecting files from deletion. */
 @RestController
-public final class SweepController {
+public record SweepController(Sweeper sweeper, KeptFiles keptFiles, DiskWatch diskWatch) {
 
     private static final Logger log = LoggerFactory.getLogger(SweepController.class);
-
-    private final Sweeper sweeper;
-    private final KeptFiles keptFiles;
-    private final DiskWatch diskWatch;
-
-    public SweepController(Sweeper sweeper, KeptFiles keptFiles, DiskWatch diskWatch) {
-        this.sweeper = sweeper;
-        this.keptFiles = keptFiles;
-        this.diskWatch = diskWatch;
-    }
 
     /** Lists the most recent sweeps, newest first. */
     @GetMapping("/api/sweeps")
