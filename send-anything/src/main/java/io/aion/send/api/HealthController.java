@@ -13,17 +13,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** HTTP API for this device's health. */
 @RestController
-public final class HealthController {
-
-    private final HealthWatch healthWatch;
-    private final HomeWatch homeWatch;
-    private final AlertNotifier notifier;
-
-    public HealthController(HealthWatch healthWatch, HomeWatch homeWatch, AlertNotifier notifier) {
-        this.healthWatch = healthWatch;
-        this.homeWatch = homeWatch;
-        this.notifier = notifier;
-    }
+public record HealthController(HealthWatch healthWatch, HomeWatch homeWatch, AlertNotifier notifier) {
 
     /**
      * The health of this device.

@@ -28,7 +28,8 @@ import org.springframework.web.server.ResponseStatusException;
 
 /** HTTP API for joining devices (establishing mutual trust with an invitation code) and managing their permissions. */
 @RestController
-public final class TrustController {
+public record TrustController(
+        TrustedSockets sockets, MasterLink masterLink, WorkerLinks workerLinks, DevicePort devicePort) {
 
     /** Controls the port on which other devices connect. */
     public interface DevicePort {
@@ -50,19 +51,6 @@ public final class TrustController {
 
     /** The network address of a device. */
     public record HostAndPort(String host, int port) {}
-
-    private final TrustedSockets sockets;
-    private final MasterLink masterLink;
-    private final WorkerLinks workerLinks;
-    private final DevicePort devicePort;
-
-    public TrustController(
-            TrustedSockets sockets, MasterLink masterLink, WorkerLinks workerLinks, DevicePort devicePort) {
-        this.workerLinks = workerLinks;
-        this.masterLink = masterLink;
-        this.sockets = sockets;
-        this.devicePort = devicePort;
-    }
 
     /**
      * A trusted device.

@@ -29,18 +29,10 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Forwards HTTP requests from a master to its workers, over the connections that the workers hold open. */
 @RestController
-public final class WorkerCallController {
+public record WorkerCallController(DeviceCalls deviceCalls, ApiGuard guard) {
 
     private static final String WORKER_API_PATH = "/api/workers/{name}/api/**";
     private static final String ALL_DEVICES_PREFIX = "/api/workers/*/";
-
-    private final DeviceCalls deviceCalls;
-    private final ApiGuard guard;
-
-    public WorkerCallController(DeviceCalls deviceCalls, ApiGuard guard) {
-        this.deviceCalls = deviceCalls;
-        this.guard = guard;
-    }
 
     /**
      * Forwards a GET from a master to a worker, and returns the response. With the name {@code *}, the request goes to
