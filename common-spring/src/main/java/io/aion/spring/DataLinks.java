@@ -10,17 +10,9 @@ import java.time.Duration;
  * Creates and verifies signed URLs for the files that kanban refer to. The service that reads the log signs a URL with
  * the API token, so the service that has the files can verify it without a further call.
  */
-public final class DataLinks {
+public record DataLinks(ApiToken token, Clock clock) {
 
     private static final long SECONDS_PER_DAY = Duration.ofDays(1).toSeconds();
-
-    private final ApiToken token;
-    private final Clock clock;
-
-    public DataLinks(ApiToken token, Clock clock) {
-        this.token = token;
-        this.clock = clock;
-    }
 
     /**
      * Returns a signed URL that is valid for one to two days. It stays the same all day, so that a page does not reload
