@@ -95,6 +95,12 @@
       <artifactId>spring-tx</artifactId>
       <optional>true</optional>
     </dependency>
+    <!-- Resets KanbanTester before each test method, where the application's tests use Spring. -->
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-test</artifactId>
+      <optional>true</optional>
+    </dependency>
     <!-- Health and meters are there where the application has an Actuator. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>
@@ -161,11 +167,6 @@
     <dependency>
       <groupId>org.springframework</groupId>
       <artifactId>spring-jdbc</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.springframework</groupId>
-      <artifactId>spring-test</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -52,6 +52,8 @@ public record Handling(
         @Nullable String givenUp,
         @Nullable Throwable failure) {
 
+    static final String DEFAULT_SENDER = "test";
+
     public Handling {
         outputs = List.copyOf(outputs);
         payloads = List.copyOf(payloads);
@@ -102,11 +104,11 @@ public record Handling(
 
         /** Calls the handler once. */
         public Handling by(Handler handler) {
-            return by(handler, new StoredState(null), KanbanId.newFlowId(Clock.systemUTC()), "");
+            return by(handler, new StoredState(null), KanbanId.newFlowId(Clock.systemUTC()), DEFAULT_SENDER, "");
         }
 
-        Handling by(Handler handler, StoredState stored, String id, String timer) {
-            Tried work = new Tried(this, stored, id, timer);
+        Handling by(Handler handler, StoredState stored, String id, String sender, String timer) {
+            Tried work = new Tried(this, stored, Trail.first(id, sender, 1, 0), timer);
             try {
                 handler.handle(work);
                 stored.commit(work.changes.toRecord(!timer.isEmpty()));
@@ -140,10 +142,10 @@ public record Handling(
         private final List<Progress> progress = new ArrayList<>();
         private volatile boolean over;
 
-        private Tried(Given given, StoredState stored, String id, String timer) {
+        private Tried(Given given, StoredState stored, Trail trail, String timer) {
             this.given = given;
             this.timer = timer;
-            trail = Trail.first(id, "test", 1, 0);
+            this.trail = trail;
             changes = new StateChanges(stored.entries(), timer, trail.time(Clock.systemUTC()));
             checks = new KanbanOutputs(
                     ReceiverSettings.of("test", given.number()).withScale(given.scale()));

@@ -27,6 +27,7 @@ public final class Simulation {
 
     private final Handler handler;
     private final StoredState stored = new StoredState(null);
+    private final List<Kanban> timerOutputs = new ArrayList<>();
     private Instant now;
 
     /** Begins at midnight UTC of 1 January 2026, as {@code services.test.yml} does. */
@@ -53,23 +54,37 @@ public final class Simulation {
     /** Calls the timers that are due, then the handler for this kanban. Returns all their outputs. */
     public List<Kanban> hand(Kanban kanban) {
         List<Kanban> outputs = advance(Duration.ZERO);
-        outputs.addAll(step(kanban, KanbanId.newFlowId(Clock.fixed(now, ZoneOffset.UTC)), ""));
+        outputs.addAll(outputsOf(handFrom(Handling.DEFAULT_SENDER, Handling.of(kanban))));
         return outputs;
+    }
+
+    /**
+     * Calls the timers that are due, then the handler for an input from the named microservice. Returns the outcome of
+     * that input, even if it failed. The next {@link #advance} returns the outputs of the timers.
+     */
+    public Handling handFrom(String sender, Handling.Given input) {
+        callDueTimers();
+        return input.by(handler, stored, KanbanId.newFlowId(Clock.fixed(now, ZoneOffset.UTC)), sender, "");
     }
 
     /** Moves the clock on, and calls the timers on the way. Returns their outputs. */
     public List<Kanban> advance(Duration by) {
         now = now.plus(by);
-        List<Kanban> outputs = new ArrayList<>();
-        StoredState.StoredTimer timer;
-        while ((timer = stored.nextDueTimer(now.toEpochMilli()).orElse(null)) != null) {
-            outputs.addAll(step(Kanban.empty(), timer.id(), timer.name()));
-        }
+        callDueTimers();
+        List<Kanban> outputs = new ArrayList<>(timerOutputs);
+        timerOutputs.clear();
         return outputs;
     }
 
-    private List<Kanban> step(Kanban kanban, String id, String timer) {
-        Handling handling = Handling.of(kanban).by(handler, stored, id, timer);
+    private void callDueTimers() {
+        StoredState.StoredTimer timer;
+        while ((timer = stored.nextDueTimer(now.toEpochMilli()).orElse(null)) != null) {
+            timerOutputs.addAll(outputsOf(
+                    Handling.of(Kanban.empty()).by(handler, stored, timer.id(), Handling.DEFAULT_SENDER, timer.name())));
+        }
+    }
+
+    private static List<Kanban> outputsOf(Handling handling) {
         if (handling.givenUp() != null) {
             throw new AssertionError("the kanban would move to the dead-letter queue: " + handling.givenUp());
         }

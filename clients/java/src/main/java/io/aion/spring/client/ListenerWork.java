@@ -60,7 +60,8 @@ final class ListenerWork {
         return TIMER_OWNER_PREFIX + UUID.nameUUIDFromBytes(timer.getBytes(UTF_8));
     }
 
-    private record TypedState(State state, MetadataMapper mapper) implements State {
+    /** Adds typed access to a state, and hides the timers' owners. */
+    record TypedState(State state, MetadataMapper mapper) implements State {
 
         @Override
         public @Nullable Object get(String name) {
