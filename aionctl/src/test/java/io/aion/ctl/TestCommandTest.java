@@ -61,6 +61,20 @@ class TestCommandTest extends CommandTest {
     }
 
     @Test
+    void aPayloadNeedsAFileAndAValidNameButNoServer() throws IOException {
+        Files.writeString(home.resolve("a.jpg"), "abc");
+        String file = """
+                photo:
+                  given: [{from: too-high, payloads: {%s}}]
+                  expect: {foreman: [{metadata: {aion-payloads: {image: {bytes: 3}}}}]}
+                """;
+
+        assertThat(test(file.formatted("image: a.jpg")).out()).isEqualTo("✓ photo\n1 passed, 0 failed\n");
+        assertThat(test(file.formatted("image: b.jpg, a/b: a.jpg")).err())
+                .contains("services.test.yml:2:", "there is no file", "the payload name 'a/b' is not valid");
+    }
+
+    @Test
     void chainedWindowWaitsForEverySeriesOfTheUpstreamWindow() throws IOException {
         Files.writeString(home.resolve("services.yml"), """
                 microservices:

@@ -109,6 +109,38 @@ class TestFilesTest {
     }
 
     @Test
+    void everyReceiverOfEveryRepetitionReadsThePayloadOfAStep(@TempDir Path folder) throws IOException {
+        Files.writeString(folder.resolve("plate.txt"), "T1");
+        Files.writeString(folder.resolve("Read.java"), """
+                void main() throws Exception {
+                    var client = io.aion.client.MicroserviceClient.connect();
+                    client.receive(work ->
+                            work.finish(io.aion.kanban.Kanban.of(Map.of("plate", new String(work.payload("photo"))))));
+                    client.await();
+                }
+                """);
+        Files.writeString(folder.resolve("services.yml"), """
+                microservices:
+                  camera: {nextService: {default: [{name: front}, {name: rear}]}}
+                  front: &reader
+                    command: [java, -cp, '%s', $(AION_SERVICES_DIR)/Read.java]
+                    nextService: {default: [{name: end}]}
+                  rear: *reader
+                  end: {always: yes}
+                """.formatted(System.getProperty("java.class.path")));
+        Files.writeString(folder.resolve("services.test.yml"), """
+                two photos for two readers:
+                  given: [{from: camera, payloads: {photo: plate.txt}, every: 1s, for: 2s}]
+                  expect: {end: [&read {metadata: {plate: T1}}, *read, *read, *read]}
+                """);
+
+        new Aionctl(folder, Map.of("TMPDIR", folder.toString()))
+                .run("test", folder.toString())
+                .exits(0);
+        assertThat(folder.resolve("plate.txt")).hasContent("T1");
+    }
+
+    @Test
     void aKilledCommandLeavesNoProcessAndNoFile(@TempDir Path folder) throws Exception {
         // The program writes its PID to a file. AION turns $$$$ into the shell's $$.
         Files.writeString(folder.resolve("services.yml"), """

@@ -1,5 +1,6 @@
 package io.aion.ctl.trial.cases;
 
+import io.aion.cache.PayloadReference;
 import io.aion.ctl.json.PlainValues;
 import io.aion.ctl.trial.engine.MetadataValues;
 import io.aion.ctl.trial.engine.OutputKanban;
@@ -44,9 +45,16 @@ public record TestCase(
      * @param instanceNumber the sender's instance number
      * @param interval the interval between kanban, or zero for a single one
      * @param duration how long to keep sending
+     * @param payloads the file with the content of each payload that the metadata refers to
      */
     public record Send(
-            String from, String to, int instanceNumber, KanbanSpec spec, Duration interval, Duration duration)
+            String from,
+            String to,
+            int instanceNumber,
+            KanbanSpec spec,
+            Duration interval,
+            Duration duration,
+            Map<PayloadReference, Path> payloads)
             implements Step {}
 
     /** Advances the simulated time. */

@@ -1,8 +1,16 @@
 package io.aion.ctl.trial.cases;
 
+import io.aion.cache.Attachment;
+import io.aion.cache.BadReference;
+import io.aion.cache.Payload;
+import io.aion.cache.PayloadReference;
+import io.aion.cache.Place;
 import io.aion.ctl.trial.cases.TestCase.KanbanSpec;
 import io.aion.ctl.trial.cases.TestCase.Step;
 import io.aion.ctl.trial.engine.Wiring;
+import io.aion.kanban.BadKanban;
+import io.aion.kanban.Kanban;
+import io.aion.kanban.KanbanId;
 import io.aion.services.Faults;
 import io.aion.services.FilePosition;
 import io.aion.services.Microservice;
@@ -12,6 +20,7 @@ import io.aion.services.yaml.NodeInfo;
 import io.aion.services.yaml.YamlReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -40,6 +49,9 @@ public final class TestFile {
     private static final Instant DEFAULT_START = Instant.parse("2026-01-01T00:00:00Z");
 
     private static final long MAX_KANBAN_PER_STEP = 100_000_000;
+
+    private static final List<String> STEP_KEYS =
+            List.of("from", "to", "number", "key", "metadata", "files", "payloads", "every", "for", "wait", "recording");
 
     private final Wiring wiring;
     private final Path folder;
@@ -118,10 +130,7 @@ public final class TestFile {
 
     private Step parseStep(Node node) {
         int errorsBefore = reader.faults().errorCount();
-        Map<String, Node> fields = reader.fields(
-                node,
-                "a step",
-                List.of("from", "to", "number", "key", "metadata", "files", "every", "for", "wait", "recording"));
+        Map<String, Node> fields = reader.fields(node, "a step", STEP_KEYS);
         if (fields.keySet().equals(Set.of("wait"))) {
             return new TestCase.Wait(reader.duration(fields.get("wait")));
         }
@@ -148,13 +157,36 @@ public final class TestFile {
                     node, "the step generates more than " + MAX_KANBAN_PER_STEP + " kanban", "make 'every' longer");
         }
         KanbanSpec spec = parseKanban(fields);
+        Map<PayloadReference, Path> payloads = new LinkedHashMap<>();
+        for (Entry payload : reader.entries(fields.get("payloads"), "'payloads'")) {
+            spec = withPayload(spec, payload, payloads);
+        }
         return new TestCase.Send(
                 spec.from(),
                 parseServiceName(fields.get("to")),
                 parseInstanceNumber(fields.get("number"), spec.from()),
                 spec,
                 interval,
-                duration);
+                duration,
+                payloads);
+    }
+
+    /** Returns a copy whose metadata refers to the payload, and adds the payload's file to {@code files}. */
+    private KanbanSpec withPayload(KanbanSpec spec, Entry payload, Map<PayloadReference, Path> files) {
+        Path file = parseFilePath(payload.value());
+        Clock clock = Clock.systemUTC();
+        try {
+            // With the maximum of readers, no program deletes the payload, so repeated kanban can share it.
+            PayloadReference reference = new PayloadReference(
+                    Place.FILE, "test_1", KanbanId.newFlowId(clock), file.toFile().length(), Payload.MAX_READERS);
+            files.put(reference, file);
+            Kanban kanban = Attachment.of(Kanban.of(spec.metadata()), Map.of(payload.key(), reference), "", 0, clock)
+                    .kanban();
+            return new KanbanSpec(spec.from(), spec.key(), kanban.metadata(), spec.files());
+        } catch (BadKanban | BadReference e) {
+            reader.faults().error(payload.position(), "can't attach " + file + ": " + e.getMessage(), "");
+            return spec;
+        }
     }
 
     private Map<String, List<KanbanSpec>> parseExpectations(@Nullable Node node, String label) {

@@ -59,6 +59,15 @@ public final class TestRun {
         Playback playback = new Playback(wiring, servicesToRun, programs);
         Pipeline pipeline = new Pipeline(wiring, servicesToRun, StartState.NONE, this::createStage, evaluator);
         try {
+            // Only programs read payloads, so a test without a program starts no sandbox for them.
+            if (servicesToRun.stream()
+                    .anyMatch(name -> wiring.isProgram(name) && !test.answers().containsKey(name))) {
+                for (Step step : test.given()) {
+                    if (step instanceof Send send) {
+                        send.payloads().forEach(programs::storePayload);
+                    }
+                }
+            }
             Instant now = test.start();
             // If the test begins with a recording, the recording's first kanban sets the start time instead.
             if (test.given().isEmpty() || !(test.given().getFirst() instanceof Play)) {

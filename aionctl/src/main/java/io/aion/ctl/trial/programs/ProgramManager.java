@@ -1,5 +1,6 @@
 package io.aion.ctl.trial.programs;
 
+import io.aion.cache.PayloadReference;
 import io.aion.ctl.CommandFailedException;
 import io.aion.ctl.Env;
 import io.aion.ctl.json.Json;
@@ -86,6 +87,16 @@ public final class ProgramManager implements AutoCloseable {
                     .map(names -> kanban.withKanban(kanban.kanban().withFiles(folder.toString(), names)));
         } catch (IOException e) {
             throw CommandFailedException.failed("could not copy the files of kanban " + kanban.id() + ": " + e);
+        }
+    }
+
+    /** Copies a file to where the clients look for the payload with this reference. */
+    public void storePayload(PayloadReference reference, Path file) {
+        Path folder = sandbox().home().resolve(Path.of("Data", reference.of(), "payload"));
+        try {
+            Files.copy(file, Files.createDirectories(folder).resolve(reference.key()));
+        } catch (IOException e) {
+            throw CommandFailedException.failed("could not copy the payload " + file + ": " + e);
         }
     }
 
