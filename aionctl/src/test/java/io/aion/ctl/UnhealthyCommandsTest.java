@@ -31,6 +31,18 @@ class UnhealthyCommandsTest extends CommandTest {
     }
 
     @Test
+    void aProgramInAnIdeIsNeitherRestartedNorTakenForAionsProcess() {
+        String service = """
+                {"name":"a","instances":[{"number":1,"state":"running","up":false,"reason":"runs outside AION"}]}""";
+        aion.on("POST /api/services/a/restart", 200, service)
+                .on("GET /api/services/a", 200, service)
+                .on("POST /api/services/a/1/environment", 200, "{\"variables\":{\"MS_NUMBER\":\"1\"}}");
+
+        assertThat(run("restart", "a")).isEqualTo(new CommandResult(5, "a-001  running  runs outside AION\n", ""));
+        assertThat(run("env", "a")).isEqualTo(new CommandResult(0, "MS_NUMBER=1\n", ""));
+    }
+
+    @Test
     void drainWaitsUntilTheInstanceHasStopped() {
         // The three responses: the instance is stopping, the queue still has a reader, and three kanban have moved.
         String answer = "{'queues':[{'queue':'q','to':'dead','moved':%d,'trouble':'%s'}],'stopping':[%s]}";

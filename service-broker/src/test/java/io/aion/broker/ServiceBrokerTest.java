@@ -256,6 +256,20 @@ class ServiceBrokerTest {
         assertThat(call("GET", "/api/services/nobody/explain", "").statusCode()).isEqualTo(404);
     }
 
+    @Test
+    void explainsThatAProgramWithoutACommandRunsWhileItReadsItsQueue() throws Exception {
+        assertThat(call("PUT", "/api/file", FILE).statusCode()).isEqualTo(200);
+        await().until(() -> causeCode("empty").equals("no-command")
+                && instance("empty").path("waiting").isNumber());
+        try (Connection ide = host.connect()) {
+            ide.createChannel().basicConsume("before.empty.001", true, (_, _) -> {}, _ -> {});
+
+            await().until(() -> causeCode("empty").isEmpty());
+            assertThat(instance("empty").toString()).contains("\"running\"", "runs outside AION", "\"up\":false");
+        }
+        await().until(() -> causeCode("empty").equals("no-command"));
+    }
+
     /** Returns the code of the first cause: empty if the service runs, or {@code -} if nothing is known yet. */
     private static String causeCode(String service) throws Exception {
         JsonNode instances =

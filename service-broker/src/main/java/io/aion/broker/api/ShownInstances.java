@@ -96,6 +96,9 @@ public final class ShownInstances {
         // If several instances read the queue, only the first shows its backlog, so that it is counted once.
         int waitingCount =
                 status.waitingCount().orElse(0) + (readerState.reader().first() ? (int) readerState.messageCount() : 0);
+        if (status.state() instanceof InstanceState.NoCommand && readerState.pollsWithConsumer() > 0) {
+            return facts.withStatus(status.withState(InstanceState.Running.OUTSIDE, waitingCount));
+        }
         // The queue should have a consumer if the instance runs and has had time to connect. It should also have one if
         // messages wait for an idle instance that is ready to launch and is not started by a schedule.
         boolean expectsConsumer = switch (status.state()) {

@@ -54,6 +54,10 @@ public sealed interface InstanceState {
 
     /** The instance is running. {@code note} may hold a remark for the operator. */
     record Running(String note) implements InstanceState {
+
+        /** The instance has no command, but a program reads its queue. */
+        public static final Running OUTSIDE = new Running("runs outside AION, for example in an IDE");
+
         @Override
         public String reason(Instant now) {
             return note;

@@ -48,7 +48,13 @@ final class InstanceStatusBuilder {
 
     List<InstanceStatus> build() {
         if (liveRuns.isEmpty() && desired.launch() instanceof Launchable.Hosted) {
-            return List.of(ruleStatus());
+            return List.of(statusWithoutProcess(ruleState()));
+        }
+        if (liveRuns.isEmpty()
+                && desired.launch() instanceof Launchable.NoCommand
+                && backlog instanceof Backlog.Known known
+                && known.consumers() > 0) {
+            return List.of(statusWithoutProcess(unlessStalled(InstanceState.Running.OUTSIDE)));
         }
         if (liveRuns.isEmpty()) {
             InstanceId id =
@@ -95,17 +101,16 @@ final class InstanceStatusBuilder {
     }
 
     /**
-     * Returns the status of a rule, which is a microservice that is hosted in the status-kanban service and has no
-     * process of its own. Ignores the history of any earlier program with the same name.
+     * Returns the status of an instance for which AION starts no process: a rule, which is hosted in the status-kanban
+     * service, or a program that a user has started. Ignores the history of any earlier program with the same name.
      */
-    private InstanceStatus ruleStatus() {
-        InstanceState state = ruleState();
+    private InstanceStatus statusWithoutProcess(InstanceState state) {
         return new InstanceStatus(
                 InstanceId.firstCopy(desired.key().service(), desired.key().number()),
                 desired.mode(),
                 state,
                 OptionalLong.empty(),
-                state.runs(),
+                state.runs() && desired.launch() instanceof Launchable.Hosted,
                 Optional.empty(),
                 0,
                 0,
@@ -121,17 +126,19 @@ final class InstanceStatusBuilder {
     /** Returns the state of a rule, which is running if its queue has a consumer. */
     private InstanceState ruleState() {
         return switch (backlog) {
-            case Backlog.Known known
-            when known.consumers() > 0 ->
-                observed.stall()
-                        .<InstanceState>map(InstanceState.NotHandling::new)
-                        .orElseGet(() -> new InstanceState.Running(""));
+            case Backlog.Known known when known.consumers() > 0 -> unlessStalled(new InstanceState.Running(""));
             case Backlog.Known _, Backlog.None _ ->
                 new InstanceState.Starting("the service status-kanban has not started this rule yet");
             case Backlog.Missing _ -> waitingState("its queue " + desired.queue() + " does not exist yet");
             case Backlog.Unknown _ ->
                 waitingState("could not find out from RabbitMQ whether status-kanban runs this rule");
         };
+    }
+
+    private InstanceState unlessStalled(InstanceState.Running running) {
+        return observed.stall()
+                .<InstanceState>map(InstanceState.NotHandling::new)
+                .orElse(running);
     }
 
     private InstanceState liveState(Run run) {

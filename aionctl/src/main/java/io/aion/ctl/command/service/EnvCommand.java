@@ -44,7 +44,8 @@ public final class EnvCommand extends AionCommand {
         // the user starts.
         if (api.get(path).items("instances").stream()
                 .anyMatch(instance -> instance.at("number").number(0) == instanceNumber
-                        && !instance.text("state").equals("no-command"))) {
+                        && !instance.text("state").equals("no-command")
+                        && !RestartCommand.runsOutsideAion(instance))) {
             env().printErr(
                             "aionctl: AION also runs this instance, and its process takes the kanban meant for the program that you start. To stop"
                                     + " AION's process, remove the microservice's 'command' from services.yml");

@@ -59,7 +59,9 @@ public final class RestartCommand extends AionCommand {
                     + instance.text("state") + (reason.isEmpty() ? "" : "  " + reason)));
         }
         return selectedInstances(service)
-                        .anyMatch(instance -> isRestarting(instance) || FAILED_STATES.contains(instance.text("state")))
+                        .anyMatch(instance -> isRestarting(instance)
+                                || runsOutsideAion(instance)
+                                || FAILED_STATES.contains(instance.text("state")))
                 ? ExitCode.REFUSED
                 : ExitCode.OK;
     }
@@ -68,6 +70,11 @@ public final class RestartCommand extends AionCommand {
         return service.items("instances").stream()
                 .filter(instance ->
                         instanceNumber == null || instance.at("number").number(0) == instanceNumber);
+    }
+
+    /** Returns whether a user has started the instance's program, so that AION knows no process of it. */
+    static boolean runsOutsideAion(Json instance) {
+        return instance.text("state").equals("running") && instance.text("up").equals("false");
     }
 
     /** Returns whether the old process is still stopping, or the new one is still starting. */
