@@ -217,8 +217,8 @@ func (c *Client) Idle(ctx context.Context, quiet time.Duration) error {
 	return receiver.idle(ctx, quiet)
 }
 
-// Close begins no further kanban, gives the one in hand ten seconds, waits for what is not confirmed, and closes. Nothing
-// is given up because of it: what was not handled comes again.
+// Close begins no further kanban, gives the one in hand the StopTimeout, waits for what is not confirmed, and closes.
+// Nothing is given up because of it: what was not handled comes again.
 func (c *Client) Close() {
 	c.mu.Lock()
 	first, receiver := !c.closed, c.receiver
@@ -230,7 +230,7 @@ func (c *Client) Close() {
 	}
 	limit := stopLimit
 	if receiver != nil && !receiver.close() {
-		limit = lateLimit // the ten seconds are over
+		limit = lateLimit // the stop timeout is over
 	}
 	c.sender.close(limit)
 	if c.outputs.batches != nil {

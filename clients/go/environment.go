@@ -64,6 +64,8 @@ type Environment struct {
 	// Cluster is whether RabbitMQ has several nodes, so that the client leaves a silent node after a few seconds
 	// (AION_AMQP_CLUSTER).
 	Cluster bool
+	// StopTimeout is how long the handler may continue after a request to stop; 0 means 10 s (AION_STOP_SECONDS).
+	StopTimeout time.Duration
 }
 
 // EnvironmentFrom reads the environment with getenv, such as [os.Getenv]. The error names the variable that is missing or
@@ -87,7 +89,7 @@ func EnvironmentFrom(getenv func(name string) string) (Environment, error) {
 		Multiple:  get("AION_MULTIPLE") == "true",
 		Cluster:   get("AION_AMQP_CLUSTER") == "true",
 	}
-	if err := env.payloadLimits(get); err != nil {
+	if err := env.readLimits(get); err != nil {
 		return Environment{}, err
 	}
 	if text := get("AION_CYCLE_MICROS"); text != "" {
@@ -115,7 +117,7 @@ func EnvironmentFrom(getenv func(name string) string) (Environment, error) {
 	return env.complete()
 }
 
-func (e *Environment) payloadLimits(get func(string) string) error {
+func (e *Environment) readLimits(get func(string) string) error {
 	for _, variable := range []struct {
 		name        string
 		least, most int
@@ -127,6 +129,7 @@ func (e *Environment) payloadLimits(get func(string) string) error {
 			}
 		}},
 		{"AION_PAYLOAD_KEEP", shortestKeep, longestKeep, func(seconds int) { e.PayloadKeep = time.Duration(seconds) * time.Second }},
+		{"AION_STOP_SECONDS", 3, 600, func(seconds int) { e.StopTimeout = time.Duration(seconds) * time.Second }},
 	} {
 		text := get(variable.name)
 		if text == "" {

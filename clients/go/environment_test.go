@@ -32,8 +32,8 @@ func TestEnvironment(t *testing.T) {
 	env, err = EnvironmentFrom(of("AION_AMQP_URL", url, "SERVICE_NAME", "a", "MS_NUMBER", "002", "MSNUMBER", "3",
 		"AION_SCALE", "4", "AION_QUEUE", "q", "AION_EXCHANGE", "e", "AION_ORDER", "strict", "DEVICE_NAME", "d",
 		"AION_HOME", "/h", "AION_KANBAN_URL", "http://k", "REDIS_HOST", "r", "REDIS_PORT", "tcp://r:1", "AION_PAYLOAD_IN_CACHE", "0",
-		"AION_PAYLOAD_KEEP", "60", "AION_CYCLE_MICROS", "3600000000"))
-	if err != nil || env != (Environment{url, "a", 2, 4, "q", "e", true, "d", "/h", "http://k", "r", "tcp://r:1", -1, time.Minute, time.Hour, "", false, false, false}) {
+		"AION_PAYLOAD_KEEP", "60", "AION_CYCLE_MICROS", "3600000000", "AION_STOP_SECONDS", "60"))
+	if err != nil || env != (Environment{url, "a", 2, 4, "q", "e", true, "d", "/h", "http://k", "r", "tcp://r:1", -1, time.Minute, time.Hour, "", false, false, false, time.Minute}) {
 		t.Errorf("%+v %v", env, err)
 	}
 	for names, get := range map[string]func(string) string{

@@ -18,8 +18,12 @@ func (r *receiver) close() (inTime bool) {
 	}
 	r.changed()
 	r.mu.Unlock()
-	end := time.Now().Add(stopLimit)
-	inTime = await(r.empty, stopLimit)
+	limit := r.env.StopTimeout
+	if limit == 0 {
+		limit = stopLimit
+	}
+	end := time.Now().Add(limit)
+	inTime = await(r.empty, limit)
 	inTime = inTime && r.handlerReturns(time.Until(end)) // the call of a timer is not in the window
 	r.cancel()
 	if !inTime && !r.handlerReturns(lateLimit) {

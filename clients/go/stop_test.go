@@ -66,10 +66,12 @@ func TestFailureWhileStoppingIsNotCounted(t *testing.T) {
 }
 
 func TestHandlerThatDoesNotEndInTimeIsToldAndItsKanbanComesAgain(t *testing.T) {
-	t.Parallel() // it takes the ten seconds that a stop gives
+	t.Parallel()
 	b := newBroker(t)
+	env := b.environment()
+	env.StopTimeout = time.Second
 	entered := make(chan bool, 1)
-	client, _ := b.start(b.environment(), func(ctx context.Context, work *Work) error {
+	client, _ := b.start(env, func(ctx context.Context, work *Work) error {
 		entered <- true
 		<-ctx.Done()
 		return work.Finish(Kanban{ConnectionKey: "late"})
@@ -78,7 +80,7 @@ func TestHandlerThatDoesNotEndInTimeIsToldAndItsKanbanComesAgain(t *testing.T) {
 	<-entered
 	began := time.Now()
 	client.Close()
-	if took := time.Since(began); took < stopLimit || took > stopLimit+patience {
+	if took := time.Since(began); took < env.StopTimeout || took >= stopLimit {
 		t.Errorf("%v", took)
 	}
 	b.start(b.environment(), echo)

@@ -20,19 +20,20 @@ instances() {
 }
 
 # end_instances HOME LIMIT: politely, then firmly. Marked as what AION itself ends, so that the next AION starts again those that
-# run once at its start; also those that have ended by themselves.
+# run once at its start; also those that have ended by themselves. The longest stopTimeout of an instance extends the limit.
 end_instances() {
-  local pids record
+  local pids record limit
   for record in "$1"/run/*/record; do
     [ ! -e "$record" ] || [ -e "${record%record}stopping" ] || touch "${record%record}stopping" || true
   done
   pids=$(instances "$1")
   [ -n "$pids" ] || return 0
+  limit=$({ echo "$2" && { sed -n 's/^stop=//p' "$1"/run/*/record 2>/dev/null || true; }; } | sort -n | tail -n 1)
   # shellcheck disable=SC2086 # several pids
   kill -TERM $pids 2>/dev/null || true
-  until_true "$2" no_instances "$1" && return 0
+  until_true "$limit" no_instances "$1" && return 0
   pids=$(instances "$1")
-  say "  microservices that did not exit within $2 s of SIGTERM; sending SIGKILL: $(wc -w <<<"$pids")"
+  say "  microservices that did not exit within $limit s of SIGTERM; sending SIGKILL: $(wc -w <<<"$pids")"
   # shellcheck disable=SC2086
   kill -KILL $pids 2>/dev/null || true
 }

@@ -14,7 +14,7 @@ import { StaticKanban } from './static.js';
 import { first } from './trail.js';
 import { ATTEMPTS, outputOf, type Handler, type Output } from './work.js';
 
-/** How long the handler that runs and what is not confirmed are waited for when an instance stops. */
+/** How long a stop waits for confirms, and by default for the handler. */
 const STOP_MILLIS = 10_000;
 /** The original writes its times in +09:00, always. */
 const ORIGINAL_OFFSET_MILLIS = 9 * 60 * 60 * 1000;
@@ -128,8 +128,8 @@ export class Client {
   }
 
   /**
-   * Stops: the handler that runs gets 10 s, its outputs are confirmed, it is acknowledged; the rest stays in the queue, in
-   * order. Resolves when all is closed.
+   * Stops: the handler that runs gets `stopSeconds`, its outputs are confirmed, it is acknowledged; the rest stays in the
+   * queue, in order. Resolves when all is closed.
    */
   close(): Promise<void> {
     this.#closed ??= this.#close();
@@ -150,7 +150,8 @@ export class Client {
   }
 
   async #close(): Promise<void> {
-    await this.#handling?.close(STOP_MILLIS);
+    const { stopSeconds } = this.environment;
+    await this.#handling?.close(stopSeconds ? stopSeconds * 1000 : STOP_MILLIS);
     // A send that still writes its payloads has not reached the sender yet.
     await this.#written;
     await new Promise(setImmediate);

@@ -41,6 +41,8 @@ export interface Environment {
   readonly multiple?: boolean;
   /** `AION_AMQP_CLUSTER`: RabbitMQ has several nodes, so the client leaves a silent node after a few seconds; absent where it is not set. */
   readonly cluster?: boolean;
+  /** `AION_STOP_SECONDS`: how long the handler may continue after SIGTERM; absent where it is not set, which means 10. */
+  readonly stopSeconds?: number;
   /** The instance as logs call it, `<service>-<NNN>`. */
   readonly instance: string;
 }
@@ -96,6 +98,7 @@ export function environmentOf(variables: Variables): Environment {
     ...(optional('AION_TRIAL', '') ? { trial: true } : {}),
     ...(optional('AION_MULTIPLE', '') === 'true' ? { multiple: true } : {}),
     ...(optional('AION_AMQP_CLUSTER', '') === 'true' ? { cluster: true } : {}),
+    ...(optional('AION_STOP_SECONDS', '') ? { stopSeconds: whole('AION_STOP_SECONDS', 0, 3) } : {}),
     instance: instance(service, number),
   };
 }

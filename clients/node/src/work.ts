@@ -47,7 +47,7 @@ export interface Work {
   readonly log: Log;
   /** References of its payloads, by their names: put one into `payloads` of an output to pass it on. Bad ones are not among them. */
   readonly payloads: Readonly<Record<string, PayloadReference>>;
-  /** Aborted when the instance is asked to stop; the handler then has 10 s to end. */
+  /** Aborted when the instance is asked to stop; the handler then has the `stopTimeout` of services.yml to end, by default 10 s. */
   readonly signal: AbortSignal;
   /** The kanban's own time: when its flow began. In the call of a timer, the time that it was set to. */
   readonly time: Date;

@@ -51,6 +51,20 @@ testOnRabbitMq('a stop abandons an attempt that is blocked during an outage', as
   await eventually('the kanban in its queue', async () => (await scene.count('before.watch.001')) === 1);
 });
 
+testOnRabbitMq('a stop waits for the handler for AION_STOP_SECONDS', async (scene) => {
+  let isBlocked = false;
+  const client = scene.receiving(async () => {
+    isBlocked = true;
+    await new Promise(() => {});
+  }, { AION_STOP_SECONDS: '3' });
+  scene.put({});
+  await eventually('the handler', () => isBlocked);
+  const start = Date.now();
+  await client.close();
+  const took = Date.now() - start;
+  assert.ok(took >= 2_900 && took < 10_000, `${took} ms`);
+});
+
 testOnRabbitMq('the data folder is recreated after deletion', async (scene) => {
   const client = scene.receiving(({ attempt, finish }) => {
     rmdirSync(client.environment.dataPath);

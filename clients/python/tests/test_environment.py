@@ -16,8 +16,8 @@ def test_what_is_not_set_follows_from_the_name() -> None:
 def test_everything_can_be_set() -> None:
     here = Environment.current({**GIVEN, "MS_NUMBER": "12", "MSNUMBER": "3", "AION_SCALE": "20", "AION_QUEUE": "q", "AION_EXCHANGE": "e",
                                 "AION_ORDER": "strict", "DEVICE_NAME": "d", "AION_HOME": "/h", "AION_KANBAN_URL": "http://k/", "REDIS_HOST": "r",
-                                "REDIS_PORT": "6380", "AION_PAYLOAD_IN_CACHE": "0", "AION_PAYLOAD_KEEP": "60"})
-    assert here == Environment("amqp://h/v", "a.b", 12, 20, "q", "e", True, "d", Path("/h"), "http://k", "r", 6380, 0, 60)
+                                "REDIS_PORT": "6380", "AION_PAYLOAD_IN_CACHE": "0", "AION_PAYLOAD_KEEP": "60", "AION_STOP_SECONDS": "45"})
+    assert here == Environment("amqp://h/v", "a.b", 12, 20, "q", "e", True, "d", Path("/h"), "http://k", "r", 6380, 0, 60, stop_seconds=45)
 
 
 @pytest.mark.parametrize(("changed", "names"), [

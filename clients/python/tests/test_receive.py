@@ -26,10 +26,11 @@ async def until(so: Callable[[], object]) -> None:
             await asyncio.sleep(0.01)
 
 
-def run(rabbit: Rabbit, tmp_path: Path, handler: aion.Handler, meanwhile: Callable[[aion.Client], object] | None = None) -> None:
+def run(rabbit: Rabbit, tmp_path: Path, handler: aion.Handler, meanwhile: Callable[[aion.Client], object] | None = None,
+        stop_seconds: float = 10) -> None:
     """Receives until the queue has been empty for half a second, or the client is stopped."""
     async def main() -> None:
-        async with aion.Client(rabbit.here(home=tmp_path)) as client:
+        async with aion.Client(rabbit.here(home=tmp_path, stop_seconds=stop_seconds)) as client:
             receiving = asyncio.create_task(client.receive(handler, idle=0.5))
             if meanwhile is not None:
                 await asyncio.to_thread(meanwhile, client)
@@ -127,8 +128,7 @@ def test_a_rabbitmq_that_takes_nothing_is_named(rabbit: Rabbit, tmp_path: Path, 
 
 
 def test_a_handler_that_does_not_end_is_left_and_its_kanban_comes_again(rabbit: Rabbit, tmp_path: Path,
-                                                                        monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("aion.receiver.STOP_LIMIT", 0.3)
+                                                                        caplog: pytest.LogCaptureFixture) -> None:
     begun = threading.Event()
 
     async def handler(work: aion.Work) -> None:
@@ -140,7 +140,8 @@ def test_a_handler_that_does_not_end_is_left_and_its_kanban_comes_again(rabbit: 
         client.stop()
 
     rabbit.put({"metadata": {"n": 1}}, "m")
-    run(rabbit, tmp_path, handler, meanwhile)
+    run(rabbit, tmp_path, handler, meanwhile, stop_seconds=1)
+    assert "its handler still runs after 1 s" in caplog.text
     assert rabbit.take(within=0.5) is None
     assert rabbit.waiting() == ["m"]
 

@@ -59,6 +59,8 @@ class Environment:
     """Several copies share its queue, so each takes one kanban at a time."""
     cluster: bool = False
     """RabbitMQ has several nodes, so the client leaves a silent node after a few seconds."""
+    stop_seconds: float = 10
+    """How long the handler may continue after SIGTERM: the ``stopTimeout`` of services.yml."""
 
     def __post_init__(self) -> None:
         if not self.queue:
@@ -113,7 +115,8 @@ class Environment:
             trial=bool(given.get("AION_TRIAL")),
             has_cycle=bool(given.get("AION_CYCLE_MICROS")),
             multiple=given.get("AION_MULTIPLE") == "true",
-            cluster=given.get("AION_AMQP_CLUSTER") == "true")
+            cluster=given.get("AION_AMQP_CLUSTER") == "true",
+            stop_seconds=_number(given, "AION_STOP_SECONDS", 10, least=3))
 
 
 @functools.lru_cache(maxsize=8)  # each first kanban names it

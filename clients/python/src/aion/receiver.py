@@ -29,7 +29,6 @@ from aion.work import Handler, Output, Work, trail_of
 
 ATTEMPTS = 5  # a fault that five attempts within 1.5 s do not outlast is told to a person
 SAVE_DELAY = 0.5  # seconds until the handled kanban of an unfinished batch are saved; most batches finish sooner, and cost no write
-STOP_LIMIT = 10.0  # seconds; AION kills what has not ended 10 s after SIGTERM
 
 Overtaken = Callable[[Delivery, Sequence[Delivery]], list[Delivery]]
 """Returns the waiting kanban that a new one replaces. They are acknowledged without a call of the handler."""
@@ -108,7 +107,7 @@ class Receiver:
             working.result()  # a fault of this client itself is told to whoever runs it
 
     def stop(self) -> None:
-        """No further handler is called; ``run`` returns when the one that runs has ended, after 10 s at most."""
+        """No further handler is called; ``run`` returns when the one that runs has ended, after ``stop_seconds`` at most."""
         self._stopping.set()
 
     def make_way(self) -> None:
@@ -142,14 +141,14 @@ class Receiver:
             self._window.release(delivery, delivery.trail.id)
         self._next.clear()
         try:
-            async with asyncio.timeout(STOP_LIMIT):
+            async with asyncio.timeout(self._here.stop_seconds):
                 await asyncio.wait((working,))
                 while (len(self._window) or self._tasks) and self._subscription.channel is not None:
                     self._settled.clear()
                     await self._settled.wait()
         except TimeoutError:
             log.warning("%s was asked to stop, but its handler still runs after %d s; RabbitMQ will redeliver its kanban",
-                        self._here.instance, STOP_LIMIT)
+                        self._here.instance, self._here.stop_seconds)
 
     # What comes from RabbitMQ.
 

@@ -56,6 +56,7 @@ microservices:
     cycle: 2.5ms
     onTime: 99.9%
     renamedFrom: probe
+    stopTimeout: 2m
     whenFull: dropOldest
     personalData: {keep: 12h, folders: [frames, day/raw/], metadata: [person.id]}
   watch:

@@ -80,7 +80,8 @@ final class AionPair implements ClientPair {
                 CacheSettings.NONE,
                 cycle,
                 Map.of(),
-                false);
+                false,
+                Duration.ofSeconds(10));
     }
 
     @Override

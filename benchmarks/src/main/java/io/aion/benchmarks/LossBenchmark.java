@@ -109,7 +109,8 @@ final class LossBenchmark {
                         CacheSettings.NONE,
                         Duration.ZERO,
                         Map.of(),
-                        false),
+                        false,
+                        Duration.ofSeconds(10)),
                 SenderSettings.DEFAULT,
                 Clock.systemUTC());
     }

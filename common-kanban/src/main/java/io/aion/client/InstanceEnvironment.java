@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  *     not set
  * @param multiple {@code AION_MULTIPLE}: whether several processes of this instance share its queue. Each process then
  *     takes one kanban at a time
+ * @param stopTimeout {@code AION_STOP_SECONDS}, else 10 s: how long AION waits for the process after SIGTERM
  */
 public record InstanceEnvironment(
         BrokerAddress broker,
@@ -46,7 +47,8 @@ public record InstanceEnvironment(
         CacheSettings cache,
         Duration cycle,
         Map<String, Boolean> inMemory,
-        boolean multiple) {
+        boolean multiple,
+        Duration stopTimeout) {
 
     private static final String DEFAULT_HOME = "/var/lib/aion";
 
@@ -91,7 +93,8 @@ public record InstanceEnvironment(
                 readCycle(variables),
                 InMemoryKeys.parse(optionalString(variables, InMemoryKeys.VARIABLE, "{}"))
                         .entries(),
-                optionalString(variables, "AION_MULTIPLE", "").equals("true"));
+                optionalString(variables, "AION_MULTIPLE", "").equals("true"),
+                Duration.ofSeconds(optionalInt(variables, "AION_STOP_SECONDS", 10, 3)));
     }
 
     /** Returns the folder for this instance's files, {@code <home>/Data/<service>_<number>}. */

@@ -171,8 +171,10 @@ public final class MicroserviceClient implements AutoCloseable {
                 .withExchange(environment.exchange())
                 // The folder ".in-hand" holds crash marks: files that record which kanban the handler is working on.
                 .withMarks(environment.dataPath().resolve(".in-hand"));
-        ReaderSettings reader =
-                settings.reader().withDeviceName(environment.deviceName()).withFolder(environment.dataPath());
+        ReaderSettings reader = settings.reader()
+                .withDeviceName(environment.deviceName())
+                .withFolder(environment.dataPath())
+                .withStopWait(environment.stopTimeout());
         // Processes that share a queue prefetch one kanban each, so that no kanban waits behind a busy process. If
         // AION_IN_MEMORY has any entry, the larger prefetch for in-memory queues applies instead.
         int prefetch = environment.multiple() ? 1 : reader.maxPrefetch();

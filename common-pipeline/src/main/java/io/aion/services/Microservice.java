@@ -27,6 +27,7 @@ import java.util.stream.Stream;
  * @param minInstances the number of copies kept running with {@code multiple} and {@code always}
  * @param maxInstances the maximum number of copies with {@code multiple}
  * @param interval the interval at which it is started, if any
+ * @param stopTimeout how long it may finish its work after SIGTERM; empty for the runtime's default
  * @param env its environment, unexpanded
  * @param nextService the targets for each connection key (routing key), in file order
  * @param ports the ports that it listens on
@@ -67,6 +68,7 @@ public record Microservice(
         int minInstances,
         int maxInstances,
         Optional<Duration> interval,
+        Optional<Duration> stopTimeout,
         Map<String, String> env,
         Map<String, List<Next>> nextService,
         List<Port> ports,

@@ -143,6 +143,7 @@ class InstanceRoutesTest {
                 1,
                 4,
                 Optional.empty(),
+                Optional.empty(),
                 Map.of(),
                 nextService,
                 List.of(),

@@ -38,6 +38,7 @@ class ModelTest {
                         1, // minInstances
                         4, // maxInstances
                         Optional.empty(), // interval
+                        Optional.empty(), // stopTimeout
                         Map.of(), // env
                         Map.of(), // nextService
                         List.of(), // ports
@@ -90,6 +91,7 @@ class ModelTest {
                         1, // minInstances
                         4, // maxInstances
                         Optional.empty(), // interval
+                        Optional.of(Duration.ofMinutes(2)), // stopTimeout
                         Map.of("LEVEL", "debug"), // env
                         Map.of(
                                 "default", List.of(new Next("watch", Pattern.SAME, "")),

@@ -172,7 +172,8 @@ public record ServiceBrokerProperties(
      * @param registrySecret Secret for pulling images. The Secret need not exist. The original AION's variable
      *     {@code REGISTRY_SECRET} sets it too
      * @param gpuResource name under which a node lists GPUs among its resources
-     * @param stopLimit how long a pod may take to stop. The default is the same as for a local process
+     * @param stopLimit how long a pod without {@code stopTimeout} may take to stop. The default is the same as for a
+     *     local process
      * @param readyWithin how long pods of a changed definition may take to become ready before AION restores the
      *     previous definition; at least 6 s. The default allows pulling an image of 1 GB at 30 Mbit/s
      * @param requestTimeout timeout of a request to Kubernetes, which normally answers within milliseconds

@@ -112,6 +112,7 @@ final class SettingsFlattener {
         values.put(
                 "interval",
                 numberValue(service.interval().map(java.time.Duration::toMillis).orElse(0L)));
+        service.stopTimeout().ifPresent(timeout -> values.put("stopTimeout", numberValue(timeout.toSeconds())));
         service.env().forEach((key, value) -> values.put("env." + key, Value.of(key, value)));
         values.put("ports", listValue(service.ports(), SettingsFlattener::describePort));
         values.put("network", Value.of(service.network() == Network.NODE_PORT ? "NodePort" : "ClusterIP"));

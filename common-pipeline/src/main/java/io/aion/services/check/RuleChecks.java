@@ -38,6 +38,7 @@ public final class RuleChecks implements ServicesCheck {
             "command",
             "env",
             "interval",
+            "stopTimeout",
             "ports",
             "volumeMountPathList",
             "resources",

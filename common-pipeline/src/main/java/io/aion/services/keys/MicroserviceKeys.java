@@ -226,6 +226,13 @@ public final class MicroserviceKeys {
                             "time between two starts, in milliseconds",
                             "period"),
                     Key.of(
+                            "stopTimeout",
+                            new WholeNumber(3, 600, "the unit is seconds, and a shutdown of AION waits as long", 1000),
+                            "10",
+                            "seconds that the microservice may take to finish its work when AION stops it",
+                            "terminationGracePeriodSeconds",
+                            "stop_grace_period"),
+                    Key.of(
                             "env",
                             new MapOf(
                                     TextRules.ENV_NAME, new Text(TextRules.ENV_VALUE), MAX_ENTRIES, "LOG_LEVEL: debug"),

@@ -92,6 +92,7 @@ public final class ModelBuilder {
     private static Microservice buildMicroservice(Field field, String name, String deviceName) {
         Fields fields = asFields(field.value());
         long intervalMillis = integer(fields, "interval", 0);
+        long stopSeconds = integer(fields, "stopTimeout", 0);
         String onTimeGoal = text(fields, "onTime", "");
         int minInstances = (int) integer(fields, "minInstances", 1);
         Optional<ReadyMade> readyMade = buildReadyMade(fields);
@@ -107,6 +108,7 @@ public final class ModelBuilder {
                 minInstances,
                 (int) integer(fields, "maxInstances", Math.max(4, minInstances)),
                 intervalMillis == 0 ? Optional.empty() : Optional.of(Duration.ofMillis(intervalMillis)),
+                stopSeconds == 0 ? Optional.empty() : Optional.of(Duration.ofSeconds(stopSeconds)),
                 buildByName(fields, "env", (value, key) -> text(value.value())),
                 buildByName(fields, "nextService", (value, key) -> buildTargets(value, deviceName)),
                 groups(fields, "ports").stream().map(ModelBuilder::buildPort).toList(),

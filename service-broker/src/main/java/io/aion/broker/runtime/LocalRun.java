@@ -58,13 +58,13 @@ final class LocalRun {
             RunFolder folder,
             RunRecord record,
             List<String> secrets,
-            Duration stopTimeout,
+            Duration defaultStopTimeout,
             Clock clock,
             Runnable onChange) {
         this.folder = folder;
         this.record = record;
         this.secrets = secrets;
-        this.stopTimeout = stopTimeout;
+        this.stopTimeout = record.stopTimeout().orElse(defaultStopTimeout);
         this.clock = clock;
         this.onChange = onChange;
     }
@@ -234,7 +234,10 @@ final class LocalRun {
         if (terminateAll()) {
             LOG.info("{} stopped on request", record.id());
         } else {
-            LOG.warn("{} did not stop within {} ms, and was killed", record.id(), stopTimeout.toMillis());
+            LOG.warn(
+                    "{} did not stop within {} ms, and was killed. If it needs longer, set stopTimeout in services.yml",
+                    record.id(),
+                    stopTimeout.toMillis());
         }
         pollUntil(() -> !isAlive(), stopTimeout);
     }

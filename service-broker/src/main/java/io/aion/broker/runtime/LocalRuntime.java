@@ -123,7 +123,8 @@ public final class LocalRuntime implements InstanceRuntime {
                 waitingCount,
                 clock.instant(),
                 launch.directory(),
-                folder.output(List.of()).size());
+                folder.output(List.of()).size(),
+                launch.stopTimeout());
         List<String> secrets = Variables.withEarlierSecrets(folder.secrets(), launch.secrets());
         LocalRun run = new LocalRun(folder, record, secrets, settings.stopTimeout(), clock, this::notifyListener);
         runsByInstance.put(id, run);

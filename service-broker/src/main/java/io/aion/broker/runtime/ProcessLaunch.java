@@ -3,8 +3,10 @@ package io.aion.broker.runtime;
 import io.aion.programs.ContentHash;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -17,6 +19,7 @@ import java.util.TreeMap;
  * @param secrets the values to mask
  * @param notFoundAt the paths that were searched in vain for a program with a relative path; empty if the program was
  *     found
+ * @param stopTimeout the time between SIGTERM and SIGKILL; empty for the runtime's default
  */
 public record ProcessLaunch(
         List<String> command,
@@ -24,7 +27,8 @@ public record ProcessLaunch(
         Map<String, String> environment,
         String queue,
         List<String> secrets,
-        List<Path> notFoundAt)
+        List<Path> notFoundAt,
+        Optional<Duration> stopTimeout)
         implements Launch {
 
     public ProcessLaunch {

@@ -95,7 +95,7 @@ public final class ProcessLaunchResolver implements LaunchResolver {
                     NodePreload.isNeeded(service) ? NodePreload.install(resolved, settings.home()) : resolved;
             return resolveCommand(service, directory, variables.values())
                     .map(command -> ResolvedLaunch.ready(
-                            buildLaunch(command, localDirectory, fetchedFolders, variables, queue)))
+                            buildLaunch(command, localDirectory, fetchedFolders, variables, queue, service)))
                     .orElseGet(() -> ResolvedLaunch.notReady(
                             new Launchable.NoCommand("it has no command in services.yml, and the default start script "
                                     + directory.resolve("run") + " does not exist"),
@@ -157,7 +157,8 @@ public final class ProcessLaunchResolver implements LaunchResolver {
             Path localDirectory,
             FetchedFolders fetchedFolders,
             Variables variables,
-            String queue) {
+            String queue,
+            Microservice service) {
         Path directory = fetchedFolders.redirect(localDirectory);
         List<Path> candidates = programCandidates(configuredCommand.getFirst(), localDirectory, fetchedFolders);
         Optional<Path> existingProgram =
@@ -173,7 +174,8 @@ public final class ProcessLaunchResolver implements LaunchResolver {
                 variables.values(),
                 queue,
                 variables.secrets(),
-                existingProgram.isPresent() ? List.of() : candidates);
+                existingProgram.isPresent() ? List.of() : candidates,
+                service.stopTimeout());
     }
 
     /**

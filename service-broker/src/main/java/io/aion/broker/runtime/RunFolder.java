@@ -11,6 +11,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
@@ -70,6 +71,7 @@ final class RunFolder {
      * @param waitingCount the number of kanban in its queue at the start, if known
      * @param startedAt the start time
      * @param outputOffset the size of the output file at the start, which earlier releases need after a rollback
+     * @param stopTimeout the time between SIGTERM and SIGKILL, if services.yml sets it
      */
     record RunRecord(
             InstanceId id,
@@ -79,11 +81,12 @@ final class RunFolder {
             OptionalInt waitingCount,
             Instant startedAt,
             Path directory,
-            long outputOffset) {
+            long outputOffset,
+            Optional<Duration> stopTimeout) {
 
         /** Returns a copy with a different start time. */
         RunRecord withStartTime(Instant time) {
-            return new RunRecord(id, runId, fingerprint, queue, waitingCount, time, directory, outputOffset);
+            return new RunRecord(id, runId, fingerprint, queue, waitingCount, time, directory, outputOffset, stopTimeout);
         }
     }
 
@@ -115,6 +118,8 @@ final class RunFolder {
         properties.setProperty("at", run.startedAt().toString());
         properties.setProperty("directory", run.directory().toString());
         properties.setProperty("output", Long.toString(run.outputOffset()));
+        // scripts/lib/instances.sh reads this property too.
+        run.stopTimeout().ifPresent(timeout -> properties.setProperty("stop", Long.toString(timeout.toSeconds())));
         Path tempFile = folder.resolve(RECORD_FILE + ".new");
         try (Writer out = Files.newBufferedWriter(tempFile)) {
             properties.store(out, null);
@@ -189,7 +194,9 @@ final class RunFolder {
                     waiting == null ? OptionalInt.empty() : OptionalInt.of(Integer.parseInt(waiting)),
                     Instant.parse(requiredProperty(properties, "at")),
                     Path.of(requiredProperty(properties, "directory")),
-                    Long.parseLong(requiredProperty(properties, "output"))));
+                    Long.parseLong(requiredProperty(properties, "output")),
+                    Optional.ofNullable(properties.getProperty("stop"))
+                            .map(seconds -> Duration.ofSeconds(Long.parseLong(seconds)))));
         } catch (IOException | RuntimeException e) {
             return Optional.empty();
         }

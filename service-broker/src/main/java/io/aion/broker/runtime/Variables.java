@@ -101,6 +101,7 @@ public record Variables(Map<String, String> values, Set<String> confidentialName
             env.put("AION_MULTIPLE", "true");
         }
         service.cycle().ifPresent(cycle -> env.put("AION_CYCLE_MICROS", Long.toString(cycle.micros())));
+        service.stopTimeout().ifPresent(timeout -> env.put("AION_STOP_SECONDS", Long.toString(timeout.toSeconds())));
         InMemoryKeys inMemoryKeys = InstanceRoutes.of(file).inMemoryKeys(service);
         if (inMemoryKeys.usesMemory()) {
             env.put(InMemoryKeys.VARIABLE, inMemoryKeys.toJson());

@@ -90,7 +90,8 @@ class LocalRuntimeTest extends RealProcesses {
         List<Path> places = List.of(home.resolve("work/a"), home.resolve("config/a"), home.resolve("a"));
         runtime.start(
                 ID,
-                new ProcessLaunch(List.of(places.getFirst().toString()), home, Map.of(), "", List.of(), places),
+                new ProcessLaunch(
+                        List.of(places.getFirst().toString()), home, Map.of(), "", List.of(), places, Optional.empty()),
                 OptionalInt.empty());
         assertThat(awaitEnd().lastLines()).endsWith("none of these places: %s, %s, %s".formatted(places.toArray()));
         // A bare name is searched in PATH.

@@ -18,6 +18,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -76,6 +77,36 @@ class NextOwnerTest extends RealProcesses {
     }
 
     /** Runs the script with which {@code make run} stops the instances. */
+    @Test
+    void anAdoptedRunKeepsItsStopTimeout() throws IOException {
+        startJobThatNeedsASecondToStop();
+        runtime = open(Duration.ofMillis(100));
+        runtime.stop(ID, only().runId());
+        assertThat(awaitEnd().code()).hasValue(7);
+    }
+
+    @Test
+    void aShutdownOfAionWaitsForTheStopTimeout() throws Exception {
+        startJobThatNeedsASecondToStop();
+        String script = "until_true() { for _ in $(seq $(($1 * 10))); do ! \"$2\" \"$3\" || return 0; sleep 0.1; done; false; }\n"
+                + ". ../scripts/lib/instances.sh; end_instances \"$1\" 0";
+        Process ending = new ProcessBuilder("bash", "-c", script, "bash", home.toString()).start();
+        assertThat(ending.waitFor()).isZero();
+        runtime = open(Duration.ofSeconds(5));
+        assertThat(log()).contains("finished");
+    }
+
+    /** Starts the job with a stop timeout of 30 s, and closes the runtime. */
+    private void startJobThatNeedsASecondToStop() {
+        String script = "trap 'trap \"\" TERM; sleep 1; echo finished; exit 7' TERM; echo ready; while :; do sleep 0.1; done";
+        runtime.start(
+                ID,
+                launch(Optional.of(Duration.ofSeconds(30)), Map.of("AION_HOME", home.toString()), "sh", "-c", script),
+                OptionalInt.empty());
+        await().until(() -> log().contains("ready"));
+        runtime.close();
+    }
+
     @Test
     void newRuntimeKnowsWhichRunsWereStoppedByAShutdownOfAion() throws Exception {
         start("exit 3", Map.of());
@@ -253,7 +284,8 @@ class NextOwnerTest extends RealProcesses {
                         Map.of("DB", "tiger-42", "API_TOKEN", "lion-43"),
                         "",
                         List.of("tiger-42", "lion-43"),
-                        List.of()),
+                        List.of(),
+                        Optional.empty()),
                 OptionalInt.empty());
         assertThat(awaitEnd().lastLines()).isEqualTo("the key is *** and ***");
         runtime.close();

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -269,6 +270,16 @@ class ProcessLaunchResolverTest {
         Files.createFile(home.resolve("UI/shared/a/bin/start"));
         assertThat(launch(file, 1).command())
                 .containsExactly(home.resolve("UI/shared/a/bin/start").toString());
+    }
+
+    @Test
+    void stopTimeoutReachesTheRuntimeAndTheClientOnlyIfSet() {
+        ProcessLaunch launch = launch("microservices: {a: {command: [run], stopTimeout: 2m}}", 1);
+        assertThat(launch.stopTimeout()).contains(Duration.ofMinutes(2));
+        assertThat(launch.environment()).containsEntry("AION_STOP_SECONDS", "120");
+        // A new variable would restart every instance after an upgrade.
+        assertThat(launch("microservices: {a: {command: [run]}}", 1).environment())
+                .doesNotContainKey("AION_STOP_SECONDS");
     }
 
     @Test

@@ -62,13 +62,18 @@ abstract class RealProcesses {
 
     /** Returns a launch whose secrets are detected from the names of its variables. */
     ProcessLaunch launch(Map<String, String> environment, String... command) {
+        return launch(Optional.empty(), environment, command);
+    }
+
+    ProcessLaunch launch(Optional<Duration> stopTimeout, Map<String, String> environment, String... command) {
         return new ProcessLaunch(
                 List.of(command),
                 home.resolve("work"),
                 environment,
                 "",
                 Secrets.findValues(environment, List.of()),
-                List.of());
+                List.of(),
+                stopTimeout);
     }
 
     Run only() {

@@ -38,6 +38,7 @@ final class Chains {
                 1,
                 4,
                 Optional.empty(),
+                Optional.empty(),
                 Map.of(),
                 next.length == 0 ? Map.of() : Map.of("default", targets),
                 List.of(),

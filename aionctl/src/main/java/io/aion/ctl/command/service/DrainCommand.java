@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
                         + " another microservice.")
 public final class DrainCommand extends AionCommand {
 
-    /** The maximum wait for instances to stop. AION kills them after 10 s, but Kubernetes may take longer. */
+    /** The maximum wait for instances to stop. By default AION kills them after 10 s, but Kubernetes may take longer. */
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(60);
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);

@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
                 + " delivered again. An on-demand microservice starts with its next kanban.")
 public final class RestartCommand extends AionCommand {
 
-    /** The maximum wait. Stopping an instance takes up to 10 s, and a pod then needs time to start. */
+    /** The maximum wait. By default, stopping an instance takes up to 10 s, and a pod then needs time to start. */
     private static final Duration MAX_WAIT = Duration.ofSeconds(60);
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(250);

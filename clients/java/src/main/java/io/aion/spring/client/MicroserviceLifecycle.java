@@ -5,7 +5,9 @@ import io.aion.client.MicroserviceClient;
 import io.aion.messaging.Handler;
 import io.aion.messaging.ReceiverSettings;
 import io.aion.threads.Threads;
+import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -68,10 +70,13 @@ final class MicroserviceLifecycle implements SmartLifecycle {
 
     private void startReceiving(Handler handler) {
         ReceiverSettings defaults = client.settings();
+        // By default, leave Spring 2 s to close the other beans before AION kills the process.
+        Duration stopWait = Objects.requireNonNullElse(
+                properties.stopWait(), defaults.reader().stopWait().minusSeconds(2));
         client.receive(
                 handler,
                 defaults.withAttempts(properties.attempts(), properties.firstPause(), properties.longestPause())
-                        .withReader(defaults.reader().withStopWait(properties.stopWait())));
+                        .withReader(defaults.reader().withStopWait(stopWait)));
     }
 
     /** Shuts the application down when no kanban has arrived for {@code endWhenIdle}. Zero disables this. */

@@ -2,6 +2,7 @@ package io.aion.spring.client;
 
 import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
@@ -13,7 +14,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     a short outage of a dependency, and its pauses block the queue for only 1.5 s
  * @param firstPause the pause between the first and the second attempt. It doubles with each further attempt
  * @param longestPause the upper limit for the pause between attempts
- * @param stopWait how long a running listener may continue during shutdown. AION allows 10 s for the whole shutdown
+ * @param stopWait how long a running listener may continue during shutdown. The default is 2 s less than the
+ *     {@code stopTimeout} of services.yml, which limits the whole shutdown
  * @param endWhenIdle for a microservice that AION starts on demand, how long its queue must be empty before the
  *     application exits. Zero keeps it running
  * @param outageExceptions the class names of the exceptions that mean that a remote system is unreachable. Subclasses
@@ -24,7 +26,7 @@ public record MicroserviceProperties(
         @DefaultValue("5") int attempts,
         @DefaultValue("100ms") Duration firstPause,
         @DefaultValue("5s") Duration longestPause,
-        @DefaultValue("8s") Duration stopWait,
+        @Nullable Duration stopWait,
         @DefaultValue("0s") Duration endWhenIdle,
         @DefaultValue List<String> outageExceptions) {
 

@@ -178,6 +178,26 @@ class StarterTest {
     }
 
     @Test
+    void theWaitForTheListenerEndsBeforeTheStopTimeout() {
+        Slow slow = new Slow();
+        new ApplicationContextRunner()
+                .withConfiguration(AutoConfigurations.of(KanbanAutoConfiguration.class))
+                .withPropertyValues(
+                        "AION_AMQP_URL=" + host.amqp(), "SERVICE_NAME=watch", "AION_HOME=/nowhere", "AION_STOP_SECONDS=3")
+                .withBean(Slow.class, () -> slow)
+                .run(context -> {
+                    publishInput("k1", 1);
+                    slow.entered.await();
+                    long start = System.nanoTime();
+                    context.stop();
+                    // The wait is 2 s shorter than the stop timeout. Without the variable, it is 8 s.
+                    assertThat(Duration.ofNanos(System.nanoTime() - start))
+                            .isBetween(Duration.ofSeconds(1), Duration.ofSeconds(7));
+                    slow.release.countDown();
+                });
+    }
+
+    @Test
     void applicationEndsWhenIdleIfConfigured() throws Exception {
         publishInput("k1", 0.5);
         application

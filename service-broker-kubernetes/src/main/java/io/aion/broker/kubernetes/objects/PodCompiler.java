@@ -21,6 +21,7 @@ import io.fabric8.kubernetes.api.model.SecurityContext;
 import io.fabric8.kubernetes.api.model.SecurityContextBuilder;
 import io.fabric8.kubernetes.api.model.Toleration;
 import io.fabric8.kubernetes.api.model.TolerationBuilder;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -142,7 +143,8 @@ public final class PodCompiler {
                         toleration("node.kubernetes.io/not-ready", "NoExecute"),
                         toleration("node-role.kubernetes.io/control-plane", "NoSchedule"))
                 .withHostAliases(hostAliases())
-                .withTerminationGracePeriodSeconds(settings.stopTimeoutSeconds())
+                .withTerminationGracePeriodSeconds(
+                        service.stopTimeout().map(Duration::toSeconds).orElse(settings.stopTimeoutSeconds()))
                 .withContainers(container(service, instanceNumber, environment, storage))
                 .withVolumes(storage.volumes())
                 .build();

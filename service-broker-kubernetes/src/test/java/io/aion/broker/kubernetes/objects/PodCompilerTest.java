@@ -37,6 +37,14 @@ class PodCompilerTest {
     }
 
     @Test
+    void stopTimeoutIsThePodsGracePeriodAndReachesItsClient() {
+        assertThat(pod("stopTimeout: 2m").getTerminationGracePeriodSeconds()).isEqualTo(120);
+        assertThat(container("stopTimeout: 2m").getEnv())
+                .anyMatch(variable -> variable.getName().equals("AION_STOP_SECONDS")
+                        && variable.getValue().equals("120"));
+    }
+
+    @Test
     void aPodJoinsItsSupplementalGroups() {
         assertThat(pod("supplementalGroups: [20]").getSecurityContext().getSupplementalGroups())
                 .containsExactly(20L);
