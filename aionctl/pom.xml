@@ -122,6 +122,14 @@
                 <filter>
                   <artifact>io.aion:common-kanban</artifact>
                   <includes>
+                    <include>io/aion/cache/Attachment.class</include>
+                    <include>io/aion/cache/BadReference.class</include>
+                    <include>io/aion/cache/NewPayload.class</include>
+                    <include>io/aion/cache/Payload.class</include>
+                    <include>io/aion/cache/PayloadGone.class</include>
+                    <include>io/aion/cache/PayloadMetadata.class</include>
+                    <include>io/aion/cache/PayloadReference.class</include>
+                    <include>io/aion/cache/Place.class</include>
                     <include>io/aion/json/*.class</include>
                     <include>io/aion/kanban/*.class</include>
                     <include>io/aion/messaging/*.class</include>
