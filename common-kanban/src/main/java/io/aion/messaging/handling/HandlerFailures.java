@@ -34,10 +34,12 @@ public final class HandlerFailures {
             "java.net.SocketException",
             "java.net.SocketTimeoutException",
             "java.net.UnknownHostException",
-            "java.net.http.HttpConnectTimeoutException",
+            "java.net.http.HttpTimeoutException",
             "java.sql.SQLNonTransientConnectionException",
             "java.sql.SQLRecoverableException",
             "java.sql.SQLTransientConnectionException",
+            "org.springframework.web.client.HttpServerErrorException$BadGateway",
+            "org.springframework.web.client.HttpServerErrorException$GatewayTimeout",
             "org.springframework.web.client.HttpServerErrorException$ServiceUnavailable");
 
     private HandlerFailures() {}

@@ -68,11 +68,23 @@ final class ListenerRouter implements Handler {
         } catch (GiveUp | OutageException e) {
             throw e;
         } catch (Exception e) {
-            Throwable cause = HandlerFailures.findCause(e, outageExceptions).orElseThrow(() -> e);
+            Throwable cause = outageExceptions.stream()
+                    .flatMap(entry -> findCause(e, entry).stream())
+                    .findFirst()
+                    .orElseThrow(() -> e);
             throw new OutageException(
                     cause.getClass().getSimpleName() + (cause.getMessage() == null ? "" : ": " + cause.getMessage()),
                     e);
         }
+    }
+
+    /** Returns the cause that an entry names. The entry {@code A>B} matches a B only among the causes of an A. */
+    static Optional<Throwable> findCause(Throwable failure, String entry) {
+        Optional<Throwable> found = Optional.of(failure);
+        for (String name : entry.split(">", -1)) {
+            found = found.flatMap(outer -> HandlerFailures.findCause(outer, List.of(name.strip())));
+        }
+        return found;
     }
 
     private ListenerMethod forKanban(Work work) {

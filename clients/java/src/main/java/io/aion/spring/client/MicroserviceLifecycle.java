@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -58,6 +59,8 @@ final class MicroserviceLifecycle implements SmartLifecycle {
                     property);
         }
         List<String> unknownTypes = properties.outageExceptions().stream()
+                .flatMap(entry -> Stream.of(entry.split(">", -1)).map(String::strip))
+                .distinct()
                 .filter(name -> !ClassUtils.isPresent(name, context.getClassLoader()))
                 .toList();
         if (!unknownTypes.isEmpty()) {

@@ -19,7 +19,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param endWhenIdle for a microservice that AION starts on demand, how long its queue must be empty before the
  *     application exits. Zero keeps it running
  * @param outageExceptions the class names of the exceptions that mean that a remote system is unreachable. Subclasses
- *     and causes count too. The kanban then waits without a limit, and is not dead-lettered
+ *     and causes count too. {@code A>B} matches a B only as a cause of an A. The kanban then waits without a limit,
+ *     and is not dead-lettered
  */
 @ConfigurationProperties("aion.microservice")
 public record MicroserviceProperties(
