@@ -76,7 +76,7 @@ public final class DrainController {
      * are left.
      *
      * @param queues the result for each queue
-     * @param stopping the instances that were asked to stop, which takes up to 10 s; their kanban can be moved
+     * @param stopping the instances that were asked to stop, which may take a while; their kanban can be moved
      *     afterwards
      */
     public record DrainResponse(List<QueueResult> queues, List<String> stopping) {}

@@ -60,12 +60,11 @@ public final class TestRun {
         Pipeline pipeline = new Pipeline(wiring, servicesToRun, StartState.NONE, this::createStage, evaluator);
         try {
             // Only programs read payloads, so a test without a program starts no sandbox for them.
-            if (servicesToRun.stream()
-                    .anyMatch(name -> wiring.isProgram(name) && !test.answers().containsKey(name))) {
-                for (Step step : test.given()) {
-                    if (step instanceof Send send) {
-                        send.payloads().forEach(programs::storePayload);
-                    }
+            boolean runsProgram = servicesToRun.stream()
+                    .anyMatch(name -> wiring.isProgram(name) && !test.answers().containsKey(name));
+            for (Step step : test.given()) {
+                if (runsProgram && step instanceof Send send) {
+                    send.payloads().forEach(programs::storePayload);
                 }
             }
             Instant now = test.start();

@@ -47,11 +47,9 @@ public final class KanbanTester {
 
     /** Like {@link #hand}, for an input from the named microservice that carries the given payloads, by name. */
     public synchronized Handling handFrom(String sender, Object input, Map<String, byte[]> payloads) {
-        Handling.Given given = Handling.of(sendHook.mapper().toKanban(input));
-        for (Map.Entry<String, byte[]> payload : payloads.entrySet()) {
-            given = given.withPayload(payload.getKey(), payload.getValue());
-        }
-        return simulation().handFrom(sender, given);
+        Kanban kanban = sendHook.mapper().toKanban(input);
+        // The first attempt of the only instance.
+        return simulation().handFrom(sender, new Handling.Given(kanban, payloads, 1, 1, 1, false));
     }
 
     /**

@@ -79,7 +79,7 @@ final class ListenerRouter implements Handler {
     }
 
     /** Returns the cause that an entry names. The entry {@code A>B} matches a B only among the causes of an A. */
-    static Optional<Throwable> findCause(Throwable failure, String entry) {
+    private static Optional<Throwable> findCause(Throwable failure, String entry) {
         Optional<Throwable> found = Optional.of(failure);
         for (String name : entry.split(">", -1)) {
             found = found.flatMap(outer -> HandlerFailures.findCause(outer, List.of(name.strip())));
