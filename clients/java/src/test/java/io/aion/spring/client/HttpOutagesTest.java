@@ -19,6 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.jackson.autoconfigure.JacksonAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.core.io.FileSystemResource;
 import org.springframework.core.io.support.PropertiesLoaderUtils;
@@ -99,7 +100,8 @@ class HttpOutagesTest {
                     .baseUrl("http://127.0.0.1:" + server.getAddress().getPort())
                     .build();
             new ApplicationContextRunner()
-                    .withConfiguration(AutoConfigurations.of(KanbanAutoConfiguration.class))
+                    .withConfiguration(
+                            AutoConfigurations.of(KanbanAutoConfiguration.class, JacksonAutoConfiguration.class))
                     .withPropertyValues(PROPERTY + "=" + exceptions)
                     .withBean(Caller.class, () -> new Caller(client))
                     .run(context -> test.accept(context.getBean(KanbanTester.class)));
