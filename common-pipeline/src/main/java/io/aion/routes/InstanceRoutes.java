@@ -134,7 +134,8 @@ public final class InstanceRoutes {
      * not concern these routes, such as the service's settings.
      */
     public String fingerprint(Microservice service) {
-        Set<String> routes = new TreeSet<>(Set.of(publishes(service) + " " + service.scale()));
+        String bridge = hasBridge(service) ? " bridge" : "";
+        Set<String> routes = new TreeSet<>(Set.of(publishes(service) + " " + service.scale() + bridge));
         for (String key : service.nextService().keySet()) {
             routes.add(key + " " + new TreeSet<>(service.optInKeys()) + new TreeSet<>(otherDevices()));
             for (int number = 1; number <= service.scale(); number++) {
@@ -149,6 +150,11 @@ public final class InstanceRoutes {
     /** Returns whether the service publishes finished kanban, because it has an input queue or next services. */
     public static boolean publishes(Microservice service) {
         return service.hasQueue() || !service.nextService().isEmpty();
+    }
+
+    /** Returns whether the service gets the queues {@code to.<service>.<NNN>}. A rule has no program that uses one. */
+    public static boolean hasBridge(Microservice service) {
+        return publishes(service) && !service.isRule();
     }
 
     /** Returns whether any microservice on this device sends kanban to the service. */

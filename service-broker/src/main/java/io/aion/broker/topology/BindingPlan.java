@@ -104,12 +104,17 @@ final class BindingPlan {
      */
     Set<String> unroutedSenders() {
         Set<Binding> present = observed.bindings().stream().map(this::afterMove).collect(Collectors.toSet());
-        return Stream.concat(
+        Stream<String> lackingBindings = Stream.concat(
                         missing.stream().filter(binding -> !present.contains(binding)),
                         obsolete.stream().filter(binding -> !desired.bindings().contains(afterMove(binding))))
                 .filter(binding -> !binding.destination().startsWith(Names.ACTIVATE_PREFIX))
-                .flatMap(binding -> Ownership.publisherOf(binding.source()).stream())
-                .collect(Collectors.toUnmodifiableSet());
+                .flatMap(binding -> Ownership.publisherOf(binding.source()).stream());
+        // A program that replaces a rule has all its bindings, but no bridge queue yet.
+        Stream<String> lackingBridges = desired.queues().keySet().stream()
+                .filter(queue ->
+                        queue.startsWith(Names.TO_PREFIX) && !observed.queues().containsKey(queue))
+                .map(queue -> Ownership.instanceRefOf(queue).orElseThrow().service());
+        return Stream.concat(lackingBindings, lackingBridges).collect(Collectors.toUnmodifiableSet());
     }
 
     private Binding afterMove(Binding binding) {

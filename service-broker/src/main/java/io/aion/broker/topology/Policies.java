@@ -35,7 +35,7 @@ final class Policies {
 
     /**
      * Returns the policies by name. There is one each for input queues ("before"), queues for other devices ("device"),
-     * wake-up signals ("activate"), dead and unrouted kanban ("parked") and the log. Each sending instance gets one for
+     * wake-up signals ("activate"), dead and unrouted kanban ("parked") and the log. Each sending program gets one for
      * its bridge queue ("to"). Classic input queues, if there are any, get the policy "fast".
      */
     static Map<String, Policy> of(TopologyLimits limits, Collection<Microservice> services, boolean isCluster) {
@@ -63,7 +63,7 @@ final class Policies {
                         "max-length-bytes", limits.logBytes(),
                         "max-age", limits.logAge().toSeconds() + "s",
                         "stream-max-segment-size-bytes", limits.logSegmentBytes()));
-        services.stream().filter(InstanceRoutes::publishes).forEach(service -> {
+        services.stream().filter(InstanceRoutes::hasBridge).forEach(service -> {
             for (int instanceNumber = 1; instanceNumber <= service.scale(); instanceNumber++) {
                 addBridge(policies, service.name(), instanceNumber, limits);
             }

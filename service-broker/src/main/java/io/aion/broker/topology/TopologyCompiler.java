@@ -137,9 +137,9 @@ public final class TopologyCompiler {
     private void addOutputs(Microservice service) {
         String afterExchange = Names.afterExchange(service.name());
         addExchange(afterExchange, Exchange.TOPIC, "");
-        for (int instanceNumber = 1; instanceNumber <= service.scale(); instanceNumber++) {
+        for (int number = 1; InstanceRoutes.hasBridge(service) && number <= service.scale(); number++) {
             // This queue forwards to the 'after' exchange, for programs that can only publish to a queue.
-            addQueue(Names.toQueue(service.name(), instanceNumber), QueueKind.SHARED);
+            addQueue(Names.toQueue(service.name(), number), QueueKind.SHARED);
         }
         if (!service.nextService().isEmpty()) {
             addExchange(

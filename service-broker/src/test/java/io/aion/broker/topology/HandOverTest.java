@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aion.broker.topology.TopologyAction.Plan;
+import io.aion.routes.InstanceRoutes;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
 import io.aion.services.parser.ServicesParser;
@@ -174,6 +175,26 @@ class HandOverTest {
         assertThat(reconcileOnce(desired).unroutedSenders()).containsExactly("a");
         assertThat(world.reach("after.a", "default.1")).contains("before.mail.001");
         assertThat(reconcileOnce(desired).unroutedSenders()).isEmpty();
+    }
+
+    @Test
+    void aRuleHasNoBridgeQueueSoAProgramThatReplacesItWaitsForOne() {
+        ServicesFile rule = withOnly("b: {readyMade: {alarm: {when: n > 0}}}");
+        ServicesFile program = withOnly("b: {startup: yes, always: yes}");
+        world = World.of(TopologyCompiler.compile(rule, Files.LIMITS));
+        assertThat(world.queues).containsKey("before.b.001").doesNotContainKey("to.b.001");
+
+        Topology desired = TopologyCompiler.compile(program, Files.LIMITS);
+        assertThat(reconcileOnce(desired).unroutedSenders()).containsExactly("b");
+        assertThat(world.queues).containsKey("to.b.001");
+        assertThat(reconcileOnce(desired).unroutedSenders()).isEmpty();
+        // The rule's recorded routes must not pass for those of the program.
+        assertThat(InstanceRoutes.of(program).fingerprint(program.microservices().get("b")))
+                .isNotEqualTo(
+                        InstanceRoutes.of(rule).fingerprint(rule.microservices().get("b")));
+
+        converge(TopologyCompiler.compile(rule, Files.LIMITS));
+        assertThat(world.queues).containsKey("before.b.001").doesNotContainKey("to.b.001");
     }
 
     @Test
@@ -413,6 +434,12 @@ class HandOverTest {
         Plan plan = TopologyPlan.plan(desired, world.observe(), world.now, DELAYS);
         world.carryOut(plan.actions(), desired, action -> {});
         return plan;
+    }
+
+    private static ServicesFile withOnly(String microservice) {
+        return ServicesParser.parse(("microservices:\n  " + microservice).getBytes(StandardCharsets.UTF_8), "")
+                .file()
+                .orElseThrow();
     }
 
     private void advanceSeconds(int seconds) {
