@@ -205,6 +205,12 @@ public record Microservice(
         return !withoutKanban;
     }
 
+    /** Hashes only the name, because a microservice may have hundreds of receivers. */
+    @Override
+    public int hashCode() {
+        return name.hashCode();
+    }
+
     /**
      * One target of a connection key.
      *

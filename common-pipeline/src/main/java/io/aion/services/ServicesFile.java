@@ -185,8 +185,12 @@ public record ServicesFile(
 
     /** Returns the context that this file provides to one of its rules. */
     public RuleContext ruleContext(Microservice service, LimitTable limits) {
+        return ruleContext(service, limits, new SourceGraph(this));
+    }
+
+    /** Like {@link #ruleContext(Microservice, LimitTable)}, for callers that reuse this file's graph for many rules. */
+    public RuleContext ruleContext(Microservice service, LimitTable limits, SourceGraph graph) {
         boolean triggersQuery = receivers(service, _ -> true).stream().anyMatch(next -> next.hasSetting("query"));
-        SourceGraph graph = new SourceGraph(this);
         return new RuleContext(
                 timeZone,
                 triggersQuery,

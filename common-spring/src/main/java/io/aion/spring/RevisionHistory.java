@@ -1,15 +1,19 @@
 package io.aion.spring;
 
+import io.aion.services.ParsedServices;
 import io.aion.services.ServicesFile;
 import io.aion.services.parser.ServicesParser;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -20,6 +24,9 @@ import org.slf4j.LoggerFactory;
 public final class RevisionHistory {
 
     private static final Logger LOG = LoggerFactory.getLogger(RevisionHistory.class);
+
+    /** The latest result of {@link #parse}, by file name and content. */
+    private static final Map<List<Object>, ParsedServices> LAST_PARSED = new HashMap<>();
 
     private final Path folder;
     private final Pattern startPattern;
@@ -52,7 +59,7 @@ public final class RevisionHistory {
                                 .matcher(new String(content, StandardCharsets.UTF_8))
                                 .find()) {
                     lastReadName = name;
-                    ServicesParser.parseAccepted(content, name).file().ifPresent(files::add);
+                    parse(content, name).file().ifPresent(files::add);
                 }
             } catch (IOException e) {
                 LOG.debug(
@@ -71,6 +78,16 @@ public final class RevisionHistory {
                 .sorted(Comparator.reverseOrder())
                 .filter(name -> !isPending(folder, name))
                 .findFirst();
+    }
+
+    /**
+     * Parses a revision, or returns the previous result if it is the same one. All-in-one has about ten readers of each
+     * revision, and parsing hundreds of rules that often would delay alarms.
+     */
+    static synchronized ParsedServices parse(byte[] content, String name) {
+        List<Object> key = List.of(name, ByteBuffer.wrap(content));
+        LAST_PARSED.keySet().retainAll(List.of(key));
+        return LAST_PARSED.computeIfAbsent(key, _ -> ServicesParser.parseAccepted(content, name));
     }
 
     static boolean isPending(Path folder, String name) {

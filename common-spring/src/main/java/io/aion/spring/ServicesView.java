@@ -2,7 +2,6 @@ package io.aion.spring;
 
 import io.aion.services.ParsedServices;
 import io.aion.services.ServicesFile;
-import io.aion.services.parser.ServicesParser;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -154,7 +153,7 @@ public final class ServicesView {
             LOG.warn("{} is larger than {} bytes; the last valid version stays in effect", loadedPath, MAX_BYTES);
             return;
         }
-        ParsedServices parsed = ServicesParser.parseAccepted(
+        ParsedServices parsed = RevisionHistory.parse(
                 Files.readAllBytes(loadedPath), loadedPath.getFileName().toString());
         if (parsed.file().isEmpty()) {
             LOG.warn(

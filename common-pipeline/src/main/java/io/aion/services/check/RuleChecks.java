@@ -49,9 +49,10 @@ public final class RuleChecks implements ServicesCheck {
     @Override
     public void check(ServicesDraft draft, Faults faults) {
         checkTimeZone(draft, faults);
+        SourceGraph graph = new SourceGraph(draft.file());
         for (Microservice service : draft.file().microservices().values()) {
             if (service.isRule()) {
-                checkSettings(draft, service, service.readyMade().orElseThrow(), faults);
+                checkSettings(draft, graph, service, faults);
                 checkProgramKeys(draft, service, faults);
             }
             service.nextService().forEach((key, targets) -> {
@@ -67,9 +68,10 @@ public final class RuleChecks implements ServicesCheck {
         }
     }
 
-    private static void checkSettings(ServicesDraft draft, Microservice service, ReadyMade builtIn, Faults faults) {
+    private static void checkSettings(ServicesDraft draft, SourceGraph graph, Microservice service, Faults faults) {
+        ReadyMade builtIn = service.readyMade().orElseThrow();
         try {
-            RuleContext context = draft.file().ruleContext(service, LimitTable.NONE);
+            RuleContext context = draft.file().ruleContext(service, LimitTable.NONE, graph);
             Rule.warnings(builtIn.name(), builtIn.settings(), context)
                     .forEach(problem ->
                             faults.warning(position(draft, service, problem), problem.message(), problem.hint()));
@@ -77,8 +79,7 @@ public final class RuleChecks implements ServicesCheck {
                 checkConnectionKeys(draft, service, Rule.of(builtIn.name(), builtIn.settings(), context), faults);
             }
             checkMidnight(draft, service, faults);
-            new SourceGraph(draft.file())
-                    .mixingWarning(service)
+            graph.mixingWarning(service)
                     .ifPresent(warning -> faults.warning(
                             draft.keyPositionOf(service, READY_MADE_KEY), warning.message(), warning.hint()));
         } catch (InvalidSettingsException e) {

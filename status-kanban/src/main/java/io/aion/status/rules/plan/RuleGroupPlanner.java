@@ -7,6 +7,7 @@ import io.aion.routes.InstanceRoutes;
 import io.aion.rules.LimitTable;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
+import io.aion.services.SourceGraph;
 import io.aion.topology.Names.Instance;
 import java.util.ArrayDeque;
 import java.util.Collections;
@@ -46,6 +47,7 @@ public final class RuleGroupPlanner {
     private final RuleAdoption adoption;
     private final Function<Microservice, LimitTable> limitsLookup;
     private final Map<ServicesFile, InstanceRoutes> routesByFile = new IdentityHashMap<>();
+    private final Map<ServicesFile, SourceGraph> graphByFile = new IdentityHashMap<>();
     private final Map<Instance, Microservice> serviceByInstance = new LinkedHashMap<>();
     private final Map<Instance, Set<Instance>> sendersByReceiver = new HashMap<>();
     private final Map<Instance, Set<Instance>> upstreamByRule = new HashMap<>();
@@ -148,10 +150,11 @@ public final class RuleGroupPlanner {
         boolean hasMergingRoutes = Stream.concat(Stream.of(rule), upstream.stream())
                 .map(other -> sendersByReceiver.getOrDefault(other, Set.of()))
                 .anyMatch(senders -> senders.size() > 1 && !Collections.disjoint(senders, upstream));
+        SourceGraph graph = graphByFile.computeIfAbsent(earlierFiles.getOrDefault(rule, file), SourceGraph::new);
         return new RuleDefinition(
                 rule,
                 service.readyMade().orElseThrow(),
-                earlierFiles.getOrDefault(rule, file).ruleContext(service, limitsLookup.apply(service)),
+                graph.file().ruleContext(service, limitsLookup.apply(service), graph),
                 roleOf(rule),
                 file.formerNames(rule.service()),
                 deviceName,
