@@ -57,12 +57,19 @@ final class LimitFiles {
         this.servicesDir = servicesDir;
     }
 
-    /** Returns a rule's current limits, loading its file on first use. */
+    /** Returns a rule's current limits, or {@link LimitTable#NONE} until its file is loaded. */
     LimitTable limitsOf(Microservice rule) {
-        return LimitsSource.of(rule)
-                .map(source -> files.computeIfAbsent(source, _ -> load(source, LoadedLimits.NONE))
-                        .limits())
-                .orElse(LimitTable.NONE);
+        return LimitsSource.of(rule).map(files::get).map(LoadedLimits::limits).orElse(LimitTable.NONE);
+    }
+
+    /** Returns whether the rule has a limits file that has not been loaded yet. */
+    boolean isMissing(RuleDefinition rule) {
+        return rule.readyMade().settings().containsKey("limits") && !files.containsKey(sourceOf(rule));
+    }
+
+    /** Loads the rule's limits file, unless it is already loaded. */
+    void loadIfMissing(RuleDefinition rule) {
+        files.computeIfAbsent(sourceOf(rule), source -> load(source, LoadedLimits.NONE));
     }
 
     /**

@@ -100,6 +100,7 @@ public final class RuleHost implements AutoCloseable {
     private final Map<Instance, Long> troubleSinceNanos = new HashMap<>();
     private final ToLongFunction<Instance> oldestUnfinishedFlowStart;
     private final Map<List<RuleDefinition>, RuleGroup> groups = new ConcurrentHashMap<>();
+    private final Map<Instance, RuleGroup> groupByInstance = new ConcurrentHashMap<>();
     /** Stopping a rule or reading a file can take long. That must delay no other listener, and no virtual thread. */
     private final ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("rules").factory());
@@ -166,9 +167,7 @@ public final class RuleHost implements AutoCloseable {
      * instance is not a rule or its state has not been loaded.
      */
     public <T> Optional<T> readState(Instance instance, BiFunction<Rule, RuleState, T> reader) {
-        return groups.values().stream()
-                .flatMap(group -> group.readState(instance, reader).stream())
-                .findAny();
+        return Optional.ofNullable(groupByInstance.get(instance)).flatMap(group -> group.readState(instance, reader));
     }
 
     /** Returns the limits that a rule checks now. */
@@ -232,9 +231,8 @@ public final class RuleHost implements AutoCloseable {
      * seconds after handling them. For any other microservice, returns {@code unackedCount} unchanged.
      */
     public long waitingCount(Instance instance, long unackedCount) {
-        return groups.values().stream()
-                .flatMap(group -> group.waitingCount(instance, unackedCount).stream())
-                .findAny()
+        return Optional.ofNullable(groupByInstance.get(instance))
+                .flatMap(group -> group.waitingCount(instance, unackedCount))
                 .orElse(unackedCount);
     }
 
@@ -350,10 +348,24 @@ public final class RuleHost implements AutoCloseable {
         groupedFile = appliedFile;
         stopGroups(outdatedGroups);
         groups.keySet().retainAll(desiredGroups);
-        desiredGroups.forEach(group -> groups.computeIfAbsent(group, _ -> new RuleGroup(group, context())));
+        desiredGroups.stream()
+                .filter(group -> group.stream().noneMatch(limitFiles::isMissing))
+                .forEach(group -> groups.computeIfAbsent(group, _ -> new RuleGroup(group, context())));
+        groups.forEach((members, group) -> members.forEach(rule -> groupByInstance.put(rule.instance(), group)));
+        routes.updatePauses(groups, groupedRevision);
+        // A long limits file takes seconds to load, so the groups that don't need it have started first.
+        List<RuleDefinition> withoutLimits = desiredGroups.stream()
+                .flatMap(List::stream)
+                .filter(limitFiles::isMissing)
+                .toList();
+        if (!withoutLimits.isEmpty()) {
+            withoutLimits.forEach(limitFiles::loadIfMissing);
+            regroup(appliedFile);
+            return;
+        }
+        groupByInstance.keySet().retainAll(Set.copyOf(runningInstances()));
         budget.retain(runningInstances());
         revision = routes.adoption().isComplete() ? groupedRevision : revision;
-        routes.updatePauses(groups, groupedRevision);
         rules.stream().filter(rule -> !routes.isHeld(rule.instance().service())).forEach(limitAudit::recordChanges);
     }
 

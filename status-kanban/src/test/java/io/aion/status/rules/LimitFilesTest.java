@@ -8,7 +8,9 @@ import io.aion.testing.OnRabbitMq;
 import io.aion.testing.TestRedis;
 import io.aion.topology.Names.Instance;
 import java.io.IOException;
+import java.io.Writer;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -99,6 +101,28 @@ class LimitFilesTest extends HostedRules {
             await().untilAsserted(() -> assertThat(host.host.limits("beyond").limitsOf("p"))
                     .extracting(limit -> limit.tag() + " " + limit.triggerText())
                     .containsExactlyInAnyOrder("heat high 80", "bar high 5"));
+        }
+    }
+
+    @Test
+    void otherRulesRunWhileALimitsFileIsStillBeingRead() throws Exception {
+        // Reading a named pipe lasts until its writer closes it.
+        Path pipe = home.resolve("limits.csv");
+        assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor())
+                .isZero();
+        try (Wires wires = new Wires("beyond", "stop");
+                Running host = new Running(wires, TestRedis.get())) {
+            host.follow(FILE + "  stop: {readyMade: {alarm: {when: pressed > 0, text: pressed}}}\n");
+            put(wires, "beyond", 0, Map.of("machine", Map.of("name", "p"), "heat", 90));
+            try (Writer writer = Files.newBufferedWriter(pipe)) {
+                put(wires, "stop", 0, Map.of("pressed", 1));
+                host.awaitAlarms("stop", "pressed 2025-03-02T08:00:00.000Z");
+
+                Files.delete(pipe);
+                saveLimits("heat,80");
+                writer.write("tag,high\nheat,80");
+            }
+            host.awaitAlarms("beyond", HEAT);
         }
     }
 

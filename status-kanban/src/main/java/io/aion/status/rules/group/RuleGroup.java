@@ -52,8 +52,8 @@ public final class RuleGroup implements AutoCloseable {
      * error can harm all of AION.
      */
     private static final Duration LONG_RETRY_DELAY = Duration.ofMinutes(1);
-    /** The polling interval while the group waits to be updated for a changed {@code services.yml}. */
-    private static final Duration REGROUP_POLL_INTERVAL = Duration.ofMillis(10);
+    /** The polling interval while the group waits for a changed {@code services.yml}. The host also wakes it. */
+    private static final Duration REGROUP_POLL_INTERVAL = Duration.ofMillis(200);
 
     /** The timeout for stopping, and for calls from other threads. */
     private static final Duration TIMEOUT = Duration.ofSeconds(5);

@@ -148,4 +148,10 @@ public record RuleDefinition(
     public List<Instance> nextRules() {
         return internalRoutes.values().stream().flatMap(List::stream).distinct().toList();
     }
+
+    /** Hashes only the instance, because the context may hold 100,000 limits. */
+    @Override
+    public int hashCode() {
+        return instance.hashCode();
+    }
 }
