@@ -30,6 +30,12 @@ public final class BatchGates {
     private static final long MAX_READY_BYTES = 1 << 20;
 
     /**
+     * The same for a rule's queue. A backlog of that size arises while the rules start. Single kanban cost several
+     * times as much processor time, so that the rules of a large plant might never catch up.
+     */
+    private static final long MAX_READY_BYTES_OF_RULE = 8 << 20;
+
+    /**
      * A queue that is stalled for this long gets no batches. A healthy consumer may acknowledge only every 7 s, as
      * AION's built-in rules do, and RabbitMQ reports an acknowledgement up to 5 s later.
      */
@@ -81,7 +87,7 @@ public final class BatchGates {
             // Only the second case needs a new observation.
             return !state.isBaseline(desired);
         }
-        BatchPlan plan = new BatchPlan(file, desired, observed, name -> allowsBatches(name, now));
+        BatchPlan plan = new BatchPlan(file, desired, observed, name -> allowsBatches(name, desired, now));
         List<TopologyAction> closeActions = plan.planRemovals();
         lastClosedAt = closeActions.isEmpty() && queuesWithBatches.isPresent() ? lastClosedAt : now;
         queuesWithBatches = Optional.of(BatchPlan.markedQueues(observed));
@@ -111,10 +117,11 @@ public final class BatchGates {
      * bindings, and batches would bypass them, because the plan does not see them. Second, every AION version to which
      * an upgrade may roll back can read batches.
      */
-    private boolean allowsBatches(String name, Instant now) {
+    private boolean allowsBatches(String name, Topology desired, Instant now) {
+        long maxBytes = desired.ruleQueues().contains(name) ? MAX_READY_BYTES_OF_RULE : MAX_READY_BYTES;
         return observer.loads().get(name) instanceof QueueLoad load
                 ? load.consumers() > 0
-                        && load.bytes() < MAX_READY_BYTES
+                        && load.bytes() < maxBytes
                         && !load.isStalledSince(now.minus(STALL_THRESHOLD))
                 : !observer.hasBindingWithArguments(name) && upgradeFiles.canAllFallbacksRead("batches");
     }
