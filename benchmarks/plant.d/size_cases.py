@@ -214,7 +214,7 @@ def many_rules(device: Device, report: Report, count: int, *, is_chain: bool) ->
     send_and_await(10)
     report.seconds("a burst of 10 kanban", time.monotonic() - start)
     report.count("restarts of rules", device.log().count("will restart from its last saved state"), 0)
-    report.seconds("slowest unrelated alarm throughout", device.slowest_alarm())
+    report.alarm(device, "throughout")
 
 
 def plcs(device: Device, report: Report, count: int, *, is_whole_plant: bool = False) -> None:
