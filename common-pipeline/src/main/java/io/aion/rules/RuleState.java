@@ -52,6 +52,7 @@ public final class RuleState {
     private record EntryTimer(long due, String name) {}
 
     private final Map<String, StateEntry> entries = new HashMap<>();
+    private final Map<String, StateSize.EntrySize> sizes = new HashMap<>();
     private final NavigableSet<EntryTimer> timers =
             new TreeSet<>(Comparator.comparingLong(EntryTimer::due).thenComparing(EntryTimer::name));
     /** The names of the evictable entries, least recently written first. */
@@ -82,8 +83,10 @@ public final class RuleState {
     public void put(String name, StateEntry entry) {
         remove(name);
         entries.put(name, entry);
-        totalBytes += sizeOf(entry.value());
-        size.count(name, entry, 1);
+        StateSize.EntrySize entrySize = StateSize.measure(name, entry, sizeOf(entry.value()));
+        sizes.put(name, entrySize);
+        totalBytes += entrySize.contentBytes();
+        size.count(entrySize, 1);
         if (wakeTime(entry) != StateEntry.NEVER) {
             timers.add(new EntryTimer(wakeTime(entry), name));
         }
@@ -172,11 +175,11 @@ public final class RuleState {
         long newBytes = totalBytes;
         for (String name : step.removed()) {
             newCount -= entries.containsKey(name) ? 1 : 0;
-            newBytes -= sizeOf(value(name));
+            newBytes -= storedSizeOf(name);
         }
         for (Map.Entry<String, StateEntry> entry : step.written().entrySet()) {
             newCount += entries.containsKey(entry.getKey()) ? 0 : 1;
-            newBytes += sizeOf(entry.getValue().value()) - sizeOf(value(entry.getKey()));
+            newBytes += sizeOf(entry.getValue().value()) - storedSizeOf(entry.getKey());
         }
         Set<String> removedNames = new HashSet<>(step.removed());
         for (String candidate : evictableNames) {
@@ -185,7 +188,7 @@ public final class RuleState {
             }
             if (!step.written().containsKey(candidate) && removedNames.add(candidate)) {
                 newCount--;
-                newBytes -= sizeOf(value(candidate));
+                newBytes -= storedSizeOf(candidate);
             }
         }
         // A change of the window length gives each series a second entry, so the state may already exceed the limit. In
@@ -233,11 +236,15 @@ public final class RuleState {
         return Math.max(size - Metadata.estimateSize(value.get(SENDERS_KEY)), size / 8);
     }
 
+    private long storedSizeOf(String name) {
+        return sizes.get(name) instanceof StateSize.EntrySize stored ? stored.contentBytes() : 0;
+    }
+
     private void remove(String name) {
         StateEntry oldEntry = entries.remove(name);
         if (oldEntry != null) {
-            totalBytes -= sizeOf(oldEntry.value());
-            size.count(name, oldEntry, -1);
+            totalBytes -= storedSizeOf(name);
+            size.count(Objects.requireNonNull(sizes.remove(name)), -1);
             timers.remove(new EntryTimer(wakeTime(oldEntry), name));
             WindowEntry.forEachEnd(
                     oldEntry.value(),

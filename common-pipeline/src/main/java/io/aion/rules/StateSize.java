@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class StateSize {
 
+    /** The estimates for one entry. They are kept, because measuring a large entry costs more than updating it. */
+    record EntrySize(long contentBytes, long heapBytes, long redisBytes) {}
+
     private volatile long heapBytes;
     private volatile long redisBytes;
 
@@ -23,11 +26,17 @@ final class StateSize {
         return redisBytes;
     }
 
+    /** Measures an entry, whose content counts with the given size towards {@link RuleState#MAX_BYTES}. */
+    static EntrySize measure(String name, StateEntry entry, long contentBytes) {
+        long heap = 160 + onHeap(name) + onHeap(entry.value());
+        return new EntrySize(contentBytes, heap, 250 + 2 * asJson(name) + asJson(entry.value()));
+    }
+
     /** Adds an entry if {@code sign} is 1, and subtracts it if {@code sign} is -1. */
     @SuppressWarnings("NonAtomicVolatileUpdate") // There is only one writer.
-    void count(String name, StateEntry entry, int sign) {
-        heapBytes += sign * (160 + onHeap(name) + onHeap(entry.value()));
-        redisBytes += sign * (250 + 2 * asJson(name) + asJson(entry.value()));
+    void count(EntrySize entry, int sign) {
+        heapBytes += sign * entry.heapBytes();
+        redisBytes += sign * entry.redisBytes();
     }
 
     /** Leaves out the keys of maps, because the entries share most of those strings. */
