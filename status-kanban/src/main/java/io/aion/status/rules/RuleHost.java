@@ -336,10 +336,9 @@ public final class RuleHost implements AutoCloseable {
     private void regroup(ServicesFile appliedFile) {
         Set<List<RuleDefinition>> desiredGroups = RuleGroupPlanner.plan(
                 routes.adoption(), leftovers.leavingRules(), this::limitsFor, settings.deviceName());
-        rules = desiredGroups.stream()
-                .flatMap(List::stream)
-                .filter(rule -> !rule.isLeaving())
-                .toList();
+        List<RuleDefinition> planned =
+                desiredGroups.stream().flatMap(List::stream).toList();
+        rules = planned.stream().filter(rule -> !rule.isLeaving()).toList();
         List<List<RuleDefinition>> outdatedGroups = groups.keySet().stream()
                 .filter(group -> !desiredGroups.contains(group))
                 .toList();
@@ -354,19 +353,19 @@ public final class RuleHost implements AutoCloseable {
         groups.forEach((members, group) -> members.forEach(rule -> groupByInstance.put(rule.instance(), group)));
         routes.updatePauses(groups, groupedRevision);
         // A long limits file takes seconds to load, so the groups that don't need it have started first.
-        List<RuleDefinition> withoutLimits = desiredGroups.stream()
-                .flatMap(List::stream)
-                .filter(limitFiles::isMissing)
-                .toList();
-        if (!withoutLimits.isEmpty()) {
-            withoutLimits.forEach(limitFiles::loadIfMissing);
+        if (planned.stream().anyMatch(limitFiles::isMissing)) {
+            planned.stream().filter(limitFiles::isMissing).forEach(limitFiles::loadIfMissing);
             regroup(appliedFile);
             return;
         }
         groupByInstance.keySet().retainAll(Set.copyOf(runningInstances()));
         budget.retain(runningInstances());
         revision = routes.adoption().isComplete() ? groupedRevision : revision;
-        rules.stream().filter(rule -> !routes.isHeld(rule.instance().service())).forEach(limitAudit::recordChanges);
+        // Auditing a long file takes seconds too, in which a waiting rule could not learn of its routes.
+        rules.stream()
+                .filter(rule -> rule.role() == RuleDefinition.Role.WANTED)
+                .filter(rule -> !routes.isHeld(rule.instance().service()))
+                .forEach(limitAudit::recordChanges);
     }
 
     /** Returns the context that all groups share. The first call connects to RabbitMQ. */
