@@ -54,6 +54,7 @@ class InspectSettings(TypedDict):
     pixels: int
     mask: NotRequired[str]
     payload: NotRequired[str]
+    bits: NotRequired[int]
     model: NotRequired[str]
 
 
@@ -118,7 +119,7 @@ class Inspection:
 
     def _judge(self, name: str, data: bytes, is_repeated: bool) -> tuple[dict[str, Any], tuple[str, ...]]:
         """Returns the verdict's metadata and, for a reject, the paths of its saved pictures."""
-        image, product = picture(data), self._products.get(name)
+        image = picture(data, (product := self._products.get(name)).depth.fit)
         # `taught` is the number of good pictures learned. `falseRejects` is the expected percentage of good parts that are rejected.
         details: dict[str, Any] = {"product": name, "taught": product.good_count, "limit": None, "falseRejects": None}
         good, score, anomaly = False, None, None
@@ -144,9 +145,9 @@ class Inspection:
 
     def _teach(self, work: aion.Work, name: str, kind: str, data: bytes) -> None:
         """Adds a picture to a product's good or bad examples. An unusual picture needs confirmation to be taught as good."""
-        if is_blank(thumbnail(image := picture(data))):
-            raise aion.GiveUp(f"nothing was taught: {BLANK_FAULT}")
         product = self._products.get(name)
+        if is_blank(thumbnail(image := picture(data, product.depth.fit))):
+            raise aion.GiveUp(f"nothing was taught: {BLANK_FAULT}")
         if len(product.files(kind)) >= MAX_PICTURES:
             raise aion.GiveUp(f"this product has {MAX_PICTURES} {kind} pictures already; delete some, also in {self._teachings.folder / name}")
         score = None
@@ -191,7 +192,8 @@ class Inspection:
         return name
 
     def _new_product(self, name: str) -> Product:
-        return Product([folder / name for folder in self._folders], lambda image: self._patches(name, image), self._settings["tolerance"] / 100)
+        folders, settings = [folder / name for folder in self._folders], self._settings
+        return Product(folders, lambda image: self._patches(name, image), settings["tolerance"] / 100, settings.get("bits", 0))
 
     def _patches(self, name: str, image: Image.Image) -> np.ndarray:
         return self._model.patches(self._masked(name, image), self._settings["pixels"])

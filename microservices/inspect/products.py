@@ -17,6 +17,7 @@ from typing import NamedTuple
 import aion
 import numpy as np
 from PIL import Image
+from readymade.bit_depth import BitDepth
 from readymade.model_input import picture, read_file
 from scoring import MIN_GOOD, GoodPictures, Judge, are_alike, is_blank, thumbnail
 
@@ -44,11 +45,16 @@ class Features(NamedTuple):
 class Product:
     """The learned state of one product. While one thread learns, others keep using the previous `judge`."""
 
-    def __init__(self, folders: Sequence[Path], patches_of: Callable[[Image.Image], np.ndarray], tolerance: float) -> None:
-        """The first of `folders` is the configured picture folder. The last holds the pictures that were taught by kanban."""
+    def __init__(self, folders: Sequence[Path], patches_of: Callable[[Image.Image], np.ndarray], tolerance: float, bits: int) -> None:
+        """The first of `folders` is the configured picture folder. The last holds the pictures that were taught by kanban.
+
+        `bits` is the configured bit depth, or 0.
+        """
         self._folders = folders
         self._patches_of = patches_of
         self._tolerance = tolerance
+        self._configured_bits = self._learned_bits = bits
+        self._bits_by_file: dict[FileVersion, int] = {}
         self._learn_lock = threading.Lock()
         self._files: list[list[FileVersion]] = []
         self._digests: dict[FileVersion, bytes | str] = {}  # a string is the reason why the file is skipped
@@ -56,6 +62,8 @@ class Product:
         self._good = GoodPictures()
         self._learned_digests: list[bytes] = []  # the digests of the pictures in `_good`, in the same order
         self.judge: Judge | None = None
+        self.depth = BitDepth(bits, is_fixed=True)
+        """The depth with which to read a picture for `judge`."""
         self.fault = ""
         """Why there is no judge, phrased to follow the product's name."""
         self.warning = ""
@@ -82,7 +90,12 @@ class Product:
                 return
             if max(map(len, files)) > MAX_PICTURES:
                 log.warning("%s has too many pictures; only the newest %d good and bad pictures are used", self._folders[0], MAX_PICTURES)
-            self._digests = {file: self._digest(file) for group in files for file in group[-MAX_PICTURES:]}
+            used = [file for group in files for file in group[-MAX_PICTURES:]]
+            self._bits_by_file = {file: self._bits_by_file[file] if file in self._bits_by_file else bits_of(file.path) for file in used}
+            # All pictures need the same scale, so learn them again if the depth changes.
+            if is_rescaled := (bits := self._configured_bits or max(self._bits_by_file.values(), default=0)) != self._learned_bits:
+                self._learned_bits, self._digests, self._features, self._good, self._learned_digests = bits, {}, {}, GoodPictures(), []
+            self._digests = {file: self._digest(file) for file in used}
             self._features = {digest: self._features[digest] for digest in self._digests.values() if isinstance(digest, bytes)}
             bad = {digest for file in files[1][-MAX_PICTURES:] if isinstance(digest := self._digests[file], bytes)}
             good, skipped = self._distinct(files[0][-MAX_PICTURES:], bad)
@@ -96,6 +109,7 @@ class Product:
             self.judge = (
                 Judge(self._good, [self._features[bad_digest].patches for bad_digest in bad], self._tolerance) if len(good) >= MIN_GOOD else None
             )
+            self.depth = BitDepth(bits, is_fixed=True) if is_rescaled else self.depth
             self._files, self.good_count, self.size_bytes = (
                 files,
                 len(good),
@@ -128,7 +142,7 @@ class Product:
         try:
             data = read_file(file.path)
             if (digest := hashlib.sha256(data).digest()) not in self._features:
-                if is_blank(preview := thumbnail(image := picture(data))):
+                if is_blank(preview := thumbnail(image := picture(data, BitDepth(self._learned_bits, is_fixed=True).fit))):
                     raise aion.GiveUp(BLANK_FAULT)
                 self._features[digest] = Features(self._patches_of(image), preview)
         except aion.GiveUp as error:
@@ -186,10 +200,18 @@ class ProductCache:
 
     def warning(self) -> str:
         """Returns the warning of one product, or an empty string if none has a warning."""
-        return max((product.warning for product in self._cache.copy().values()), default="")
+        return max((product.warning or product.depth.warning() for product in self._cache.copy().values()), default="")
 
     def _size(self) -> int:
         return sum(product.size_bytes for product in self._cache.values())
+
+
+def bits_of(file: Path) -> int:
+    """Returns the smallest common bit depth that fits a picture. Returns 0 if the file has 8 bits, or the picture is unusable."""
+    with contextlib.suppress(aion.GiveUp):
+        if not is_blank(thumbnail(picture(read_file(file), (depth := BitDepth()).fit))):
+            return depth.bits
+    return 0
 
 
 def visible_entries(folder: Path) -> list[Path]:

@@ -269,3 +269,27 @@ def test_only_the_most_recent_rejects_are_kept(tmp_path):
     kept = [save_reject(tmp_path, blank_png(shade), b"") for shade in range(MAX_REJECTS + 9)]
     # Each reject has two files: the original and a marked copy.
     assert len(list(tmp_path.iterdir())) == 2 * MAX_REJECTS + 1 and all(map(os.path.exists, (notes, *kept[-1])))
+
+
+def test_one_bright_pixel_changes_no_verdict_whether_it_is_inspected_or_taught(device, tmp_path):
+    def dim(number, has_glint=False, flaw=""):
+        """Returns a picture of a 12-bit camera that uses only 10 bits, except in the glint."""
+
+        def values(pixels):
+            greys = (4 * np.atleast_3d(pixels)[..., 0]).astype(np.uint16)
+            greys[0, 0] = 1030 if has_glint else greys[0, 0]
+            return greys
+
+        return converted(plate(number, flaw), "PNG", values)
+
+    def score(data):
+        return verdict_for(device, data)["metadata"]["score"]
+
+    save_pictures(folder := tmp_path / "pictures", map(dim, range(8)))
+    device.start("inspect", {"pictures": str(folder)})
+    assert score(dim(21, has_glint=True)) == pytest.approx(score(dim(21)), abs=0.05)
+    assert "a picture has more than 10 bits" in device.log
+    # A taught picture with 12 bits makes the connector learn all pictures at that depth.
+    device.await_handled(put(device, dim(22, has_glint=True), teach="good"))
+    assert score(dim(21, has_glint=True)) == pytest.approx(score(dim(21)), abs=0.05)
+    assert verdict_for(device, dim(21))["metadata"]["good"] and not verdict_for(device, dim(43, flaw="missing hole"))["metadata"]["good"]

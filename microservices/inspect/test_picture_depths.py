@@ -3,6 +3,7 @@
 The tests are here because only `inspect` and `model`, which both use it, have Pillow. All pictures have 16 x 12 pixels.
 """
 
+import functools
 import io
 import struct
 import zlib
@@ -11,6 +12,7 @@ import aion
 import numpy as np
 import pytest
 from PIL import Image
+from readymade.bit_depth import BitDepth, SourceDepths
 from readymade.model_input import picture
 
 COLOURS = np.arange(12 * 16 * 3).reshape(12, 16, 3) * 7 % 200
@@ -78,3 +80,35 @@ def test_a_dim_picture_stays_dim():
 def test_values_outside_the_brightness_range_are_rejected(odd):
     with pytest.raises(aion.GiveUp, match="save it with values from 0 to 1"):
         picture(pillow_file(np.where(GREYS == 0, odd, GREYS).astype(np.float32)))
+
+
+def dim_frame(glint=400):
+    """Returns a dim frame of a 12-bit camera, whose values fit into 10 bits unless the first pixel is brighter."""
+    values = (400 + 3 * GREYS).astype(np.uint16)
+    values[0, 0] = glint
+    return pillow_file(values, "PNG")
+
+
+def second_pixel(data, fit):
+    return picture(data, fit).getpixel((1, 0))[0]
+
+
+@pytest.mark.parametrize("bits", [10, 12, 14, 16])
+def test_configured_depth_ignores_a_bright_pixel_and_reports_one_that_does_not_fit(bits):
+    depth = BitDepth(bits, is_fixed=True)
+    assert {second_pixel(dim_frame(glint), depth.fit) for glint in (400, 1030, 400)} == {463 >> (bits - 8)}
+    assert ("more than 10 bits" in depth.warning()) if bits == 10 else not depth.warning()
+
+
+def test_each_source_keeps_its_greatest_depth_also_after_a_restart(tmp_path):
+    def shade(source, glint):
+        return second_pixel(dim_frame(glint), functools.partial(depths.fit, source))
+
+    depths = SourceDepths(tmp_path / "depths", 0)
+    assert shade("left", 400) == 463 >> 2 and not depths.warning()
+    assert [shade("left", 1030), shade("left", 400), shade("right", 400)] == [463 >> 4, 463 >> 4, 463 >> 2]
+    assert depths.warning().startswith("left: a picture has more than 10 bits, so all pictures are read darker")
+    depths = SourceDepths(tmp_path / "depths", 0)
+    assert shade("left", 400) == 463 >> 4
+    depths = SourceDepths(tmp_path / "depths", 11)
+    assert shade("left", 400) == 463 >> 3

@@ -1,6 +1,7 @@
 """Runs an ONNX model on the picture, audio, text or readings of each kanban, and forwards the kanban with the result."""
 
 import contextlib
+import functools
 import logging
 import os
 import time
@@ -22,9 +23,11 @@ from file_detector import FileDetector
 from files import UnusableModelError
 from frames import Examined, LivePicture, OutgoingPayloads, is_streamed
 from network import Network
+from overload import Overload
 from providers import Runtime
 from readings import ReadingsTask
 from readymade import template
+from readymade.bit_depth import SourceDepths
 from readymade.model_input import inputs, picture
 from readymade.retry import TryLater, one_line
 from readymade.service import Service
@@ -54,7 +57,9 @@ class Inference:
         self._streams: dict[str, tuple[StillScene, Examined, float]] = {}  # with `skipStill`: the last picture, and when it was examined
         self._payloads = OutgoingPayloads(service.here)
         self._live = LivePicture(service.here) if expectations.is_tracked else None
+        self._is_tracked, self._overload = expectations.is_tracked, Overload(time.monotonic())
         self._blank_sources: set[str] = set()  # the senders whose latest picture was blank
+        self._depths = SourceDepths(service.here.data_path / ".bit-depths", settings.get("bits", 0))
         self.runtime = Runtime(settings["provider"], settings["threads"], service.here.data_path / "engines")
         self.task = "readings" if "fields" in settings else "detecting" if "file" in settings else files.task_of(files.config_of(path))
         if self._zone and self.task != "detecting":
@@ -100,10 +105,13 @@ class Inference:
         """Returns the problem that an operator needs to know about, or an empty string."""
         if self.task == "readings" and (trouble := str(self._run.trouble())):
             return trouble
-        return f"{', '.join(sources)}: {BLANK_FAULT}" if (sources := sorted(self._blank_sources)) else self._label_fault or self.runtime.trouble()
+        if sources := sorted(self._blank_sources):
+            return f"{', '.join(sources)}: {BLANK_FAULT}"
+        return self._label_fault or self.runtime.trouble() or self._depths.warning() or self._overload.alert(time.monotonic())
 
     def handle(self, work: aion.Work) -> None:
         """Sends one output kanban for each input in this kanban."""
+        start = time.monotonic()
         ask_for_next_frame(work)
         try:
             self._infer(work)
@@ -112,6 +120,8 @@ class Inference:
             if not is_streamed(work) or all(reference.readers == 1 for reference in work.payloads.values()):
                 raise
             self._skip_log.warning("skipping frames that the camera connector deleted while this microservice was not reading")
+        if self._is_tracked and is_streamed(work) and not work.here.trial:
+            self._overload.record(str(work.kanban.metadata["camera"]), start, time.monotonic())
 
     def _infer(self, work: aion.Work) -> None:
         if self._is_too_old(work):
@@ -162,17 +172,17 @@ class Inference:
         """Examines a picture, unless its camera has `skipStill` and repeats the last one."""
         stream, _, period = str(work.kanban.metadata.get(STREAM_FIELD, "")).partition("/")
         if not period:
-            return self._examine(data, None)
+            return self._examine(work, data, None)
         scene, examined, _ = self._streams.get(stream) or (StillScene(), None, 0)
         if examined is None or examined.data != data or scene.period != period:
             scene.period, now = period, time.monotonic()
-            examined = self._examine(data, scene)
+            examined = self._examine(work, data, scene)
             self._streams = {name: kept for name, kept in self._streams.items() if now - kept[2] < FORGET_STREAM_SECONDS}
             self._streams[stream] = scene, examined, now
         return examined
 
-    def _examine(self, data: bytes, scene: StillScene | None) -> Examined:
-        image = picture(data)
+    def _examine(self, work: aion.Work, data: bytes, scene: StillScene | None) -> Examined:
+        image = picture(data, functools.partial(self._depths.fit, str(work.kanban.metadata.get("camera", work.sender))))
         result = self._run(image, scene) if isinstance(self._run, FileDetector) else self._run(image)
         has_no_objects = result.get("boxes") == []
         if self._zone:  # An object's position is the bottom centre of its box, kept just inside the picture's lower edge.

@@ -9,6 +9,7 @@ class ModelSettings(TypedDict):
     file: NotRequired[str]
     fields: NotRequired[list[str]]
     payload: NotRequired[str]
+    bits: NotRequired[int]
     text: str
     language: NotRequired[str]
     # The lowest score of a box that is reported, in percent.

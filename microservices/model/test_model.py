@@ -194,3 +194,18 @@ def test_text_embeddings_match_the_model_card(device, monkeypatch):
     # The embeddings have unit length, so @ gives their cosine similarity.
     assert stop @ alike > stop @ other + 0.1
     assert [(len(one), one @ one) for one in (stop, long, empty)] == [(384, pytest.approx(1, abs=1e-4))] * 3
+
+
+@pytest.mark.parametrize(("settings", "labels"), [({}, ["bright", "dark", "dark"]), ({"bits": 12}, ["dark", "dark", "dark"])])
+def test_pictures_of_one_source_keep_their_scale(device, tmp_path, settings, labels):
+    # The model compares the mean brightness, from 0 to 10, with 4.
+    graph = f"""g (float[1, 3, 8, 8] pixel_values) => (float[1, 4] logits) {{
+        {COLOURS} limit = Constant <value = float[1, 1] {{4}}> () logits = Concat <axis = 1> (colours, limit) }}"""
+    device.start("model", {"folder": create_model_folder(tmp_path / "m", "ViTForImageClassification", ["bright"] * 3 + ["dark"], graph), **settings})
+    for brightest, label in zip((800, 1030, 800), labels, strict=True):
+        values = np.full((30, 40), 800, np.uint16)
+        values[0, 0] = brightest
+        Image.fromarray(values).save(file := io.BytesIO(), "PNG")
+        device.put({"bodyBase64": base64.b64encode(file.getvalue()).decode()})
+        assert device.take()["metadata"]["label"] == label
+    assert ("set 'bits'" in device.log) == (not settings)

@@ -3,22 +3,20 @@
 import base64
 import io
 import sys
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from pathlib import Path
 
 import aion
 import numpy as np
 from PIL import Image, ImageFile, ImageOps, TiffImagePlugin
 
+from readymade.bit_depth import COMMON_BITS
 from readymade.retry import one_line
 
 MAX_FILE_BYTES = 256 * 2**20  # the same limit as for a payload
 SNAPSHOT_PAYLOAD = "snapshot"  # the payload that an alarm saves; AlarmPictures.java reads it
 PICTURE_FORMATS = ("JPEG", "PNG", "BMP", "TIFF", "WEBP", "GIF", "PPM")
 MAX_ASPECT_RATIO = 200  # Preprocessors enlarge the shorter side to hundreds of pixels, so a narrower picture would need gigabytes.
-# The bit depths to guess from, because cameras store 10 or 12 bits in 16-bit files without declaring it. 14 is omitted, because every dim
-# 16-bit picture would be mistaken for it.
-BIT_DEPTHS = 8, 10, 12, 16
 OVERSHOOT = 0.25  # fraction of the range; lighting correction leaves floats slightly beyond black and white
 MAX_UNIT_FLOAT = 8  # floats up to this value are treated as 0 to 1 with highlights; as 0 to 255 they would be black
 
@@ -62,20 +60,23 @@ def read_file(file: Path) -> bytes:
         raise aion.GiveUp(f"{file} can't be read: {error.strerror}") from None
 
 
-def picture(data: bytes) -> Image.Image:
-    """Decodes a picture to upright 8-bit RGB. Raises GiveUp if that fails."""
+def picture(data: bytes, fit: Callable[[int], int] | None = None) -> Image.Image:
+    """Decodes a picture to upright 8-bit RGB. Raises GiveUp if that fails.
+
+    `fit` is `BitDepth.fit` of the picture's source. Without it, a picture with more than 8 bits gets a scale of its own.
+    """
     try:
         image: Image.Image = _open_picture(data)
         ImageOps.exif_transpose(image, in_place=True)
         if max(image.size) > MAX_ASPECT_RATIO * min(image.size):
             raise aion.GiveUp(f"the picture of {image.width} x {image.height} pixels is too narrow for a model")
         if image.mode.startswith(("I", "F")):  # Pillow would clip the values instead of scaling them.
-            image = _to_8_bits(np.asarray(image))
+            image = _to_8_bits(np.asarray(image), fit)
         elif low := _low_bytes(data):
             pixels_16_bit = np.asarray(image).astype(np.uint16) << 8 | np.asarray(low)
-            scaled = _to_8_bits(pixels_16_bit[..., :3])
+            scaled = _to_8_bits(pixels_16_bit[..., :3], fit)
             if image.mode == "RGBA":
-                scaled.putalpha(_to_8_bits(pixels_16_bit[..., 3]))
+                scaled.putalpha(_to_8_bits(pixels_16_bit[..., 3], None))
             image = scaled
         if image.has_transparency_data:  # Use a white background, because transparent pixels are usually black, like the text on them.
             image = Image.alpha_composite(Image.new("RGBA", image.size, "white"), image.convert("RGBA"))
@@ -109,13 +110,15 @@ def _low_bytes(data: bytes) -> Image.Image | None:
     return ImageOps.exif_transpose(file) if tiles else None
 
 
-def _to_8_bits(values: np.ndarray) -> Image.Image:
-    """Scales to 8 bits from the smallest common range that fits. Normalizing each picture to its extremes would hide a wrong shade."""
+def _to_8_bits(values: np.ndarray, fit: Callable[[int], int] | None) -> Image.Image:
+    """Scales to 8 bits from the source's depth. Normalizing each picture to its extremes would hide a wrong shade."""
     lowest, highest, is_float = float(values.min()), float(values.max()), values.dtype.kind == "f"
     scale = 255 if is_float and highest <= MAX_UNIT_FLOAT else 1
     nominal_max = highest / (1 + OVERSHOOT) if is_float else highest
-    bits = next((bits for bits in BIT_DEPTHS if nominal_max < 2**bits), None)
+    bits = next((bits for bits in COMMON_BITS if nominal_max < 2**bits), None)
     if bits is None or lowest * scale < -OVERSHOOT * 2**bits:
         raise aion.GiveUp(f"the picture has pixel values from {lowest:g} to {highest:g}; save it with values from 0 to 1, 255 or 65535")
+    if fit and scale == 1:
+        bits = fit(int(max(nominal_max, 0)).bit_length())
     integers = np.rint(values * scale).astype(np.int32) if is_float else values
     return Image.fromarray((integers >> (bits - 8)).clip(0, 255).astype(np.uint8))
