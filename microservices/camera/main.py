@@ -133,6 +133,7 @@ class Camera:
 
 def main() -> None:
     settings, service = load(__file__, CameraSettings), Service()
+    cv2.setNumThreads(1)  # OpenCV's idle threads spin after each call, on cores that the model and other cameras need.
     camera = Camera(service, settings)
     service.outage = camera.outage
     with camera.source:

@@ -104,4 +104,5 @@ def _thumbnail(picture: np.ndarray) -> np.ndarray:
 
 
 def _is_blank(thumbnail: np.ndarray) -> bool:
-    return bool(np.ptp(thumbnail, axis=(0, 1)).max() <= (MAX_DARK_BLANK_RANGE if thumbnail.max() <= MAX_DARK_LEVEL else MAX_BLANK_RANGE))
+    channels = thumbnail.reshape(-1, thumbnail.shape[-1]).T.copy()  # numpy is ten times faster on long rows
+    return bool(np.ptp(channels, axis=1).max() <= (MAX_DARK_BLANK_RANGE if thumbnail.max() <= MAX_DARK_LEVEL else MAX_BLANK_RANGE))

@@ -26,5 +26,6 @@ def has_changed(reference: np.ndarray, current: np.ndarray) -> bool:
     if reference.shape != current.shape:
         return True
     darker = np.minimum(reference, current)
-    exceeds = np.maximum(reference, current) - darker > MIN_DIFFERENCE + darker // TOLERANCE_DIVISOR
+    # Repeating the limits for a whole row spares numpy a loop for each pixel.
+    exceeds = np.maximum(reference, current) - darker > np.tile(MIN_DIFFERENCE, (current.shape[1], 1)) + darker // TOLERANCE_DIVISOR
     return bool(np.count_nonzero(exceeds[..., 0] | exceeds[..., 1] | exceeds[..., 2]) >= MIN_CHANGED_CELLS)
