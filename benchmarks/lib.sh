@@ -18,7 +18,7 @@ limit_of() {
     cpu | rules | limits) echo 300 ;;
     hop | loss | files | bad-link) echo 600 ;;
     trial-log | rate | cycles | cycles-clients | cycles-chain | cycles-floor) echo 900 ;;
-    first | store | sweep | breaks | inspection | detector | plant | size) echo 1800 ;;
+    first | store | sweep | breaks | inspection | detector | cameras | plant | size) echo 1800 ;;
     offline | hangs | power-cuts | inspection-line | trend) echo 3600 ;;
     pods | away | wear | memory) echo 4800 ;;
     plant-outage) echo $((1200 + ${AION_BENCH_READINGS:-300000} / 100)) ;;

@@ -1,0 +1,1 @@
+../../testing/aion_run.py
