@@ -11,7 +11,6 @@ import os
 import random
 import sys
 import time
-from collections.abc import Callable
 from pathlib import Path
 
 os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")  # as in main.py, so that the measured times are representative
@@ -24,8 +23,7 @@ from dinov2 import Dinov2
 from masks import apply_mask, load_masks
 from picture_files import mark_anomalies
 from PIL import Image
-from products import BLANK_FAULT, MAX_PICTURES, PICTURE_SUFFIXES, bits_of
-from readymade.bit_depth import BitDepth
+from products import BLANK_FAULT, MAX_PICTURES, PICTURE_SUFFIXES
 from readymade.model_input import picture, read_file
 from scoring import MIN_GOOD, GoodPictures, Judge, are_alike, is_blank, thumbnail
 
@@ -69,14 +67,14 @@ def usable_pictures(files: list[Path], allow_duplicates: bool) -> list[Path]:
     return list(kept)
 
 
-def assess(model: Dinov2, pixels: int, read: Callable[[Path], Image.Image], taught: list[Path], good: list[Path], bad: list[Path]) -> Assessment:
+def assess(model: Dinov2, pixels: int, mask: Image.Image | None, taught: list[Path], good: list[Path], bad: list[Path]) -> Assessment:
     """Scores all pictures at one resolution. `taught` holds the training pictures, each of which is scored against the others."""
     print(f"scoring {len(taught) + len(good) + len(bad)} pictures with {pixels} pixels", file=sys.stderr)
-    patches = (model.patches(read(file), pixels) for file in taught)
+    patches = (model.patches(apply_mask(picture(read_file(file)), mask), pixels) for file in taught)
     judge = Judge(functools.reduce(GoodPictures.adding, patches, GoodPictures()))
 
     def scored(file: Path) -> ScoredPicture:
-        return ScoredPicture(file, *judge.score(model.patches(read(file), pixels)))
+        return ScoredPicture(file, *judge.score(model.patches(apply_mask(picture(read_file(file)), mask), pixels)))
 
     started = time.process_time()
     good_scores, bad_scores = list(map(scored, good)), list(map(scored, bad))
@@ -96,18 +94,13 @@ def main() -> None:
         raise SystemExit(f"at least {MIN_GOOD} good pictures and 1 bad one are needed; {args.good} has {len(good)}, and {args.bad} has {len(bad)}")
     random.Random(0).shuffle(good)  # Shuffle, because files with adjacent names often show parts of one production batch.
     model = weights.load(args.model, Path(os.environ.get("HF_HOME", Path(sys.prefix).with_name("models"))))
-    depth = BitDepth(max(map(bits_of, good[: args.teach])), is_fixed=True)
-
-    def read(file: Path) -> Image.Image:
-        return apply_mask(picture(read_file(file), depth.fit), mask)
-
-    results = [assess(model, pixels, read, good[: args.teach], good[args.teach :], bad) for pixels in args.pixels]
+    results = [assess(model, pixels, mask, good[: args.teach], good[args.teach :], bad) for pixels in args.pixels]
     print(
         *("  ".join(cell.rjust(len(head)) for cell, head in zip(row, summary_table([])[0], strict=True)) for row in summary_table(results)), sep="\n"
     )
     try:
         args.report.write_text(
-            html_page(results, lambda scored: mark_anomalies(read(scored.file), scored.anomaly_map)),
+            html_page(results, lambda scored: mark_anomalies(apply_mask(picture(read_file(scored.file)), mask), scored.anomaly_map)),
             "utf-8",
             "replace",
         )

@@ -30,7 +30,7 @@ from picture_files import file_name, mark_anomalies, save_reject
 from PIL import Image
 from products import BLANK_FAULT, MAX_PICTURES, Product, ProductCache, visible_entries
 from readymade import template
-from readymade.model_input import inputs, picture
+from readymade.model_input import inputs
 from readymade.service import Service
 from readymade.settings import load
 from scoring import is_blank, thumbnail
@@ -119,7 +119,7 @@ class Inspection:
 
     def _judge(self, name: str, data: bytes, is_repeated: bool) -> tuple[dict[str, Any], tuple[str, ...]]:
         """Returns the verdict's metadata and, for a reject, the paths of its saved pictures."""
-        image = picture(data, (product := self._products.get(name)).depth.fit)
+        image = (product := self._products.get(name)).read(data)
         # `taught` is the number of good pictures learned. `falseRejects` is the expected percentage of good parts that are rejected.
         details: dict[str, Any] = {"product": name, "taught": product.good_count, "limit": None, "falseRejects": None}
         good, score, anomaly = False, None, None
@@ -146,7 +146,7 @@ class Inspection:
     def _teach(self, work: aion.Work, name: str, kind: str, data: bytes) -> None:
         """Adds a picture to a product's good or bad examples. An unusual picture needs confirmation to be taught as good."""
         product = self._products.get(name)
-        if is_blank(thumbnail(image := picture(data, product.depth.fit))):
+        if is_blank(thumbnail(image := product.read(data))):
             raise aion.GiveUp(f"nothing was taught: {BLANK_FAULT}")
         if len(product.files(kind)) >= MAX_PICTURES:
             raise aion.GiveUp(f"this product has {MAX_PICTURES} {kind} pictures already; delete some, also in {self._teachings.folder / name}")

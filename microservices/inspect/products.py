@@ -40,6 +40,7 @@ class FileVersion(NamedTuple):
 class Features(NamedTuple):
     patches: np.ndarray
     thumbnail: np.ndarray
+    bits: int  # 0 for a file with 8 bits
 
 
 class Product:
@@ -52,9 +53,7 @@ class Product:
         """
         self._folders = folders
         self._patches_of = patches_of
-        self._tolerance = tolerance
-        self._configured_bits = self._learned_bits = bits
-        self._bits_by_file: dict[FileVersion, int] = {}
+        self._tolerance, self._configured_bits = tolerance, bits
         self._learn_lock = threading.Lock()
         self._files: list[list[FileVersion]] = []
         self._digests: dict[FileVersion, bytes | str] = {}  # a string is the reason why the file is skipped
@@ -62,16 +61,20 @@ class Product:
         self._good = GoodPictures()
         self._learned_digests: list[bytes] = []  # the digests of the pictures in `_good`, in the same order
         self.judge: Judge | None = None
-        self.depth = BitDepth(bits, is_fixed=True)
-        """The depth with which to read a picture for `judge`."""
+        self.depth: BitDepth | None = BitDepth(bits, is_fixed=True)
+        """The good pictures' bit depth, or None if they differ in it."""
         self.fault = ""
         """Why there is no judge, phrased to follow the product's name."""
         self.warning = ""
-        """A warning that lists the good pictures that may show a defect."""
+        """A warning that lists the good pictures that may show a defect, or says that their bit depths differ."""
         self.good_count = 0
         """The number of distinct good pictures."""
         self.size_bytes = 0
         """The memory used."""
+
+    def read(self, data: bytes) -> Image.Image:
+        """Decodes a picture with the scale of the good pictures. Raises GiveUp."""
+        return picture(data, depth.fit if (depth := self.depth) else None)
 
     def files(self, kind: str) -> list[FileVersion]:
         """Returns the good or the bad pictures, oldest first."""
@@ -90,12 +93,7 @@ class Product:
                 return
             if max(map(len, files)) > MAX_PICTURES:
                 log.warning("%s has too many pictures; only the newest %d good and bad pictures are used", self._folders[0], MAX_PICTURES)
-            used = [file for group in files for file in group[-MAX_PICTURES:]]
-            self._bits_by_file = {file: self._bits_by_file[file] if file in self._bits_by_file else bits_of(file.path) for file in used}
-            # All pictures need the same scale, so learn them again if the depth changes.
-            if is_rescaled := (bits := self._configured_bits or max(self._bits_by_file.values(), default=0)) != self._learned_bits:
-                self._learned_bits, self._digests, self._features, self._good, self._learned_digests = bits, {}, {}, GoodPictures(), []
-            self._digests = {file: self._digest(file) for file in used}
+            self._digests = {file: self._digest(file) for group in files for file in group[-MAX_PICTURES:]}
             self._features = {digest: self._features[digest] for digest in self._digests.values() if isinstance(digest, bytes)}
             bad = {digest for file in files[1][-MAX_PICTURES:] if isinstance(digest := self._digests[file], bytes)}
             good, skipped = self._distinct(files[0][-MAX_PICTURES:], bad)
@@ -109,17 +107,20 @@ class Product:
             self.judge = (
                 Judge(self._good, [self._features[bad_digest].patches for bad_digest in bad], self._tolerance) if len(good) >= MIN_GOOD else None
             )
-            self.depth = BitDepth(bits, is_fixed=True) if is_rescaled else self.depth
             self._files, self.good_count, self.size_bytes = (
                 files,
                 len(good),
-                sum(array.nbytes for features in self._features.values() for array in features),
+                sum(features.patches.nbytes + features.thumbnail.nbytes for features in self._features.values()),
             )
             # Don't warn about pictures taught by a kanban, because a user chose them deliberately.
             taught_digests = {digest for file, digest in self._digests.items() if file.path.is_relative_to(self._folders[-1])}
             outliers = [self._learned_digests[index] for index in (self.judge.outliers if self.judge else ())]
             names = ", ".join(sorted(good[digest].name for digest in outliers if digest not in taught_digests))
             self.warning = names and f"good pictures in {self._folders[0].name} may show a flaw, which would pass; remove them or teach them: {names}"
+            depths = {self._features[digest].bits for digest in good} - {0}
+            self.depth = BitDepth(max(depths, default=self._configured_bits), is_fixed=True) if len(depths) < 2 else None
+            if not self.depth and not self.warning:
+                self.warning = f"the good pictures in {self._folders[0].name} seem to differ in bit depth; if they are from one camera, set 'bits'"
             self._log_result([good[digest] for digest in self._learned_digests], len(bad))
 
     def _distinct(self, files: Sequence[FileVersion], bad: set[bytes]) -> tuple[dict[bytes, Path], Counter[str]]:
@@ -142,9 +143,10 @@ class Product:
         try:
             data = read_file(file.path)
             if (digest := hashlib.sha256(data).digest()) not in self._features:
-                if is_blank(preview := thumbnail(image := picture(data, BitDepth(self._learned_bits, is_fixed=True).fit))):
+                depth = BitDepth(self._configured_bits, is_fixed=True)
+                if is_blank(preview := thumbnail(image := picture(data, depth.fit))):
                     raise aion.GiveUp(BLANK_FAULT)
-                self._features[digest] = Features(self._patches_of(image), preview)
+                self._features[digest] = Features(self._patches_of(image), preview, depth.bits)
         except aion.GiveUp as error:
             log.warning("skipped %s: %s", file.path, error)
             return str(error)
@@ -200,18 +202,10 @@ class ProductCache:
 
     def warning(self) -> str:
         """Returns the warning of one product, or an empty string if none has a warning."""
-        return max((product.warning or product.depth.warning() for product in self._cache.copy().values()), default="")
+        return max((it.warning or (depth.warning() if (depth := it.depth) else "") for it in self._cache.copy().values()), default="")
 
     def _size(self) -> int:
         return sum(product.size_bytes for product in self._cache.values())
-
-
-def bits_of(file: Path) -> int:
-    """Returns the smallest common bit depth that fits a picture. Returns 0 if the file has 8 bits, or the picture is unusable."""
-    with contextlib.suppress(aion.GiveUp):
-        if not is_blank(thumbnail(picture(read_file(file), (depth := BitDepth()).fit))):
-            return depth.bits
-    return 0
 
 
 def visible_entries(folder: Path) -> list[Path]:

@@ -271,25 +271,28 @@ def test_only_the_most_recent_rejects_are_kept(tmp_path):
     assert len(list(tmp_path.iterdir())) == 2 * MAX_REJECTS + 1 and all(map(os.path.exists, (notes, *kept[-1])))
 
 
-def test_one_bright_pixel_changes_no_verdict_whether_it_is_inspected_or_taught(device, tmp_path):
-    def dim(number, has_glint=False, flaw=""):
-        """Returns a picture of a 12-bit camera that uses only 10 bits, except in the glint."""
+def test_one_bright_pixel_changes_no_scale(device, tmp_path):
+    def dim(number, brightest=1023, flaw=""):
+        """Returns a picture of a 12-bit camera in which only the brightest pixel can exceed 10 bits."""
 
         def values(pixels):
-            greys = (4 * np.atleast_3d(pixels)[..., 0]).astype(np.uint16)
-            greys[0, 0] = 1030 if has_glint else greys[0, 0]
+            greys = (4 * pixels).astype(np.uint16)
+            greys.flat[greys.argmax()] = brightest
             return greys
 
         return converted(plate(number, flaw), "PNG", values)
 
-    def score(data):
-        return verdict_for(device, data)["metadata"]["score"]
+    def verdict(data):
+        return verdict_for(device, data)["metadata"]
 
-    save_pictures(folder := tmp_path / "pictures", map(dim, range(8)))
-    device.start("inspect", {"pictures": str(folder)})
-    assert score(dim(21, has_glint=True)) == pytest.approx(score(dim(21)), abs=0.05)
-    assert "a picture has more than 10 bits" in device.log
-    # A taught picture with 12 bits makes the connector learn all pictures at that depth.
-    device.await_handled(put(device, dim(22, has_glint=True), teach="good"))
-    assert score(dim(21, has_glint=True)) == pytest.approx(score(dim(21)), abs=0.05)
-    assert verdict_for(device, dim(21))["metadata"]["good"] and not verdict_for(device, dim(43, flaw="missing hole"))["metadata"]["good"]
+    save_pictures(folder := tmp_path / "pictures", map(dim, range(6)))
+    device.start("inspect", settings := {"pictures": str(folder), "pixels": 112, "tolerance": 200})
+    assert verdict(dim(21, 1030))["score"] == verdict(dim(21))["score"]
+    device.await_outage_report("a picture has more than 10 bits")
+    # Once such a picture is taught, only the setting can tell the depth.
+    device.await_handled(put(device, dim(22, 1030), teach="good"))
+    assert "warning" in verdict(dim(21))["inspection"]
+    device.stop()
+    device.start("inspect", settings | {"bits": 12})
+    assert verdict(dim(21, 1030))["good"] and not verdict(dim(51, flaw="broken corner"))["good"]
+    assert "warning" not in verdict(dim(21))["inspection"]
