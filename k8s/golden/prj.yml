@@ -232,6 +232,20 @@ data:
       []
     end.
 
+    %% On a full disk, RabbitMQ before 4.3 can lose the start of the stream coordinator's log, and all senders then stay blocked. That log
+    %% holds no kanban. Without a coordinator, Forget removes the streams.
+    DeleteCorruptCoordinator = fun() ->
+      Id = {rabbit_stream_coordinator, node()},
+      [begin
+         ok = ra:force_delete_server(coordination, Id),
+         %% The name of a server that has not started stays registered.
+         dets:delete(ra_coordination_directory_reverse, rabbit_stream_coordinator)
+       end
+       || whereis(rabbit_stream_coordinator) =:= undefined,
+          {error, {shutdown, {failed_to_start_child, _, {corrupt_log, _, _}}}} <- [ra:restart_server(coordination, Id)]],
+      []
+    end.
+
     %% A queue has its name but not its files. The service broker declares it again.
     Forget = fun() ->
       Lost = [Q || Q <- Queues(rabbit_quorum_queue), Uid <- [ra_directory:uid_of(quorum_queues, element(1, amqqueue:get_pid(Q)))],
@@ -271,7 +285,7 @@ data:
     catch rabbit_sup:stop_child(rabbit_epmd_monitor_sup).
 
     Report = [try Step() catch _:Why -> io:format("AION's check of the queues failed: ~p~n", [Why]), [] end
-              || Step <- [EndIfUnusable, Elect, Forget, SetAside]].
+              || Step <- [EndIfUnusable, Elect, DeleteCorruptCoordinator, Forget, SetAside]].
     catch (get(aion_keep_spares))().
     Repairs = filename:join(os:getenv("HOME"), "repairs").
     file:write_file(os:getenv("AION_BOOT_REPORT") ++ ".new", [[Earlier || {ok, Earlier} <- [file:read_file(Repairs)]], Report]).
@@ -570,7 +584,7 @@ metadata:
     app.kubernetes.io/component: server
     app.kubernetes.io/name: rabbitmq
     app.kubernetes.io/part-of: aion
-  name: rabbitmq-5fhgbdkkkk
+  name: rabbitmq-6m7842d548
   namespace: prj
 ---
 apiVersion: v1
@@ -2175,7 +2189,7 @@ spec:
                 path: after-boot.script
               - key: kubernetes.conf
                 path: conf.d/20-kubernetes.conf
-              name: rabbitmq-5fhgbdkkkk
+              name: rabbitmq-6m7842d548
           - secret:
               items:
               - key: definitions.json

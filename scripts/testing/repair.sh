@@ -57,6 +57,27 @@ test_repair_of_rabbitmq_keeps_confirmed_kanban() {
   packages_down
 }
 
+test_repair_of_rabbitmq_replaces_a_corrupt_stream_coordinator() {
+  repair_parts coordinator || return 0
+  starts rabbitmq
+  declare_queue log stream
+  declare_queue kept quorum
+  publish kept
+  cut_power
+  # This start copies the write-ahead log into a segment. On a full disk, that copy fails unnoticed.
+  starts rabbitmq
+  publish log
+  cut_power
+  rm "$state"/rabbitmq/data/*/coordination/*/*/*.segment
+  starts rabbitmq
+  has "$(cat "$state/home/notices/repaired.rabbitmq")" "The queue log "
+  declare_queue log stream
+  publish log
+  holds_kanban kept
+  cut_power
+  packages_down
+}
+
 test_repair_of_rabbitmq_cuts_off_a_torn_write() {
   repair_parts torn || return 0
   starts rabbitmq

@@ -54,6 +54,9 @@ class FullDiskTest {
         Optional<TestBroker> broker = TestBroker.onSmallDisk(MEGABYTES);
         Assumptions.assumeTrue(broker.isPresent(), "no disk to be filled; why is said above");
         try (Device device = new Device(folder, broker.get())) {
+            Assumptions.assumeTrue(
+                    device.broker().atLeast(4, 3),
+                    "RabbitMQ before 4.3 loses data on a full disk; benchmarks/full-disk tests the guard against that");
             device.apply(Chain.services(PER_SECOND, PADDING_CHARS));
             Chain chain = new Chain(device);
             chain.awaitHandled(FLOWING);
