@@ -1,5 +1,6 @@
 """cameras.py MODEL VIDEO CASE...: runs the cases of benchmarks/cameras in one AION, and prints their tables."""
 
+import contextlib
 import itertools
 import json
 import math
@@ -28,6 +29,7 @@ FIRST_PORT = int(os.environ.get("AION_BENCH_PORTS", "12000"))
 RUNS = os.environ.get("AION_BENCH_RUNS", "loop off/4 on").split()
 SECONDS = 10 * math.ceil(int(os.environ.get("AION_BENCH_SECONDS", "40")) / 10)
 RATE, WARM_UP_SECONDS, START_TIMEOUT_SECONDS, LOG_DELAY_SECONDS = 5, 6, 60, 11
+TICKS_PER_SECOND = os.sysconf("SC_CLK_TCK")
 TURN_NUMBERS = itertools.count()
 # A fixed grid, so that no line is chosen for its result.
 LINES = {f"x{n}": f"0.{n},1 0.{n},0" for n in range(2, 9)} | {f"y{n}": f"0,0.{n} 1,0.{n}" for n in (4, 6, 8)}
@@ -45,7 +47,7 @@ class Run:
     busy_since: list[float]
     turns: dict[int, tuple[str, float]] = field(default_factory=dict)
     """For each camera, the prefix of its microservices' names, and when its measurement started."""
-    seconds_by_part: Counter[str] = field(default_factory=Counter)
+    ticks_by_part: Counter[str] = field(default_factory=Counter)
     frames: list[float] = field(default_factory=list)
     repeated: int = 0
     crossings: int = 0
@@ -54,7 +56,7 @@ class Run:
 
     def millis(self, part: str = "") -> float:
         """Returns the processor time for a frame, of one part or of all."""
-        return 1000 * (self.seconds_by_part[part] if part else self.seconds_by_part.total()) / sum(self.frames)
+        return 1000 / TICKS_PER_SECOND * (self.ticks_by_part[part] if part else self.ticks_by_part.total()) / sum(self.frames)
 
 
 def services(run: Run, prefix: str, model: Path, urls: dict[int, str]) -> dict[str, Any]:
@@ -96,14 +98,18 @@ def wait_for_frames(prefix: str, cameras: int) -> None:
     sys.exit(f"The cameras send no frames. The files {STATE}/home/run/*/output.log say why.")
 
 
-def processor_seconds(prefix: str) -> Counter[str]:
-    """Returns the processor time of every process of AION and its servers, by part."""
-    kinds = {file.read_text().split()[0]: kind for kind in ("camera", "model") for file in STATE.glob(f"home/run/{prefix}{kind}*/pid")}
+def processor_ticks(prefix: str) -> Counter[str]:
+    """Returns the clock ticks of AION, its servers and the connectors with this prefix, by part.
+
+    Leaves out the connectors of earlier turns, which AION stops with a delay. So it also leaves out the time of exited children.
+    """
+    services_by_pid = {file.read_text().split()[0]: file.parent.name for file in STATE.glob("home/run/turn*/pid")}
+    parts = {pid: usage.name if usage.name in PARTS else "other" for pid, usage in process_usage(STATE).items() if pid not in services_by_pid}
+    parts |= {pid: "model" if "model" in name else "camera" for pid, name in services_by_pid.items() if name.startswith(prefix)}
     found: Counter[str] = Counter()
-    for pid, usage in process_usage(STATE).items():
-        found[kinds.pop(pid, usage.name if usage.name in PARTS else "other")] += usage.cpu_seconds
-    if kinds:
-        sys.exit(f"A connector has exited. The files {STATE}/home/run/*/output.log say why.")
+    for pid, part in parts.items():
+        with contextlib.suppress(OSError):  # the process has exited
+            found[part] += sum(map(int, Path("/proc", pid, "stat").read_text().rpartition(")")[2].split()[11:13]))
     return found
 
 
@@ -115,17 +121,17 @@ def measure_aion(run: Run, model: Path, streams: Streams) -> None:
         apply(services(run, prefix, model, urls))
         wait_for_frames(prefix, len(urls))
         time.sleep(WARM_UP_SECONDS)
-        before = processor_seconds(prefix)
+        before = processor_ticks(prefix)
         run.turns |= dict.fromkeys(urls, (prefix, time.time()))
         time.sleep(SECONDS)
-        run.seconds_by_part += processor_seconds(prefix) - before
+        run.ticks_by_part += processor_ticks(prefix) - before
         apply({})
 
 
 def measure_loop(run: Run, model: Path, streams: Streams) -> None:
     command = [sys.executable, Path(__file__).with_name("plain_loop.py"), model, SECONDS, run.case.fps // RATE, *streams.urls]
     frames, seconds = map(float, subprocess.run(list(map(str, command)), stdout=subprocess.PIPE, check=True).stdout.split())
-    run.frames, run.seconds_by_part["loop"] = [frames / run.case.cameras] * run.case.cameras, seconds
+    run.frames, run.ticks_by_part["loop"] = [frames / run.case.cameras] * run.case.cameras, round(seconds * TICKS_PER_SECOND)
 
 
 def read_log() -> list[dict[str, Any]]:
@@ -154,13 +160,17 @@ def mark(value: str, is_met: bool) -> str:
     return value if is_met else f"{value} **missed**"
 
 
+def print_row(*cells: object) -> None:
+    print("|", " | ".join(map(str, cells)), "|")
+
+
 def print_tables(runs: list[Run]) -> None:
     print("| case | run | frames a second, slowest camera | repeated | ms a frame |", " | ".join(PARTS.values()), "| crossings | alarms |")
     print("|---" * (7 + len(PARTS)) + "|")
     for run in runs:
         cells = [run.case, run.name, f"{min(run.frames) / SECONDS:.1f}", f"{run.repeated / sum(run.frames):.0%}", f"{run.millis():.1f}"]
         details = [*(f"{run.millis(part):.1f}" for part in PARTS), run.crossings, len(run.alarm_seconds)]
-        print("", *cells, *([""] * len(details) if run.name == "loop" else details), "", sep=" | ")
+        print_row(*cells, *([""] * len(details) if run.name == "loop" else details))
     print("\n| case | run | frames a second (5) | of the loop's time (50 %) | crossings (within 2 %) | alarm later by (0.5 s) |\n" + "|---" * 6 + "|")
     for run in (run for run in runs if run.name.startswith("on")):
         loop, off = (next((other for other in runs if other.case == run.case and other.name.startswith(name)), None) for name in ("loop", "off"))
@@ -171,7 +181,7 @@ def print_tables(runs: list[Run]) -> None:
             counts = mark(f"{run.crossings} and {off.crossings}", abs(run.crossings - off.crossings) <= 0.02 * off.crossings)
         if off and (delays := [run.alarm_seconds.get(camera, math.inf) - seconds for camera, seconds in off.alarm_seconds.items()]):
             delay = mark(f"{statistics.median(delays):.2f} s ({min(delays):.2f} to {max(delays):.2f})", max(delays) <= 0.5)
-        print("", run.case, run.name, mark(f"{rate:.1f}", round(rate, 1) >= RATE), share, counts, delay, "", sep=" | ")
+        print_row(run.case, run.name, mark(f"{rate:.1f}", round(rate, 1) >= RATE), share, counts, delay)
 
 
 def main(model: Path, video: Path, names: list[str]) -> None:
@@ -190,7 +200,11 @@ def main(model: Path, video: Path, names: list[str]) -> None:
             run = Run(name, streams.case, [streams.busy_since(camera) for camera in range(streams.case.cameras)])
             (measure_loop if name == "loop" else measure_aion)(run, model, streams)
             runs.append(run)
-            print(f"{run.case} {name}:", ", ".join(f"{part} {seconds:.1f} s" for part, seconds in run.seconds_by_part.items()), file=sys.stderr)
+            print(
+                f"{run.case} {name}:",
+                ", ".join(f"{part} {ticks / TICKS_PER_SECOND:.1f} s" for part, ticks in run.ticks_by_part.items()),
+                file=sys.stderr,
+            )
         log = read_log()
         for run in runs:
             count(run, log)
