@@ -81,13 +81,15 @@ public record GroupContext(
         return journals;
     }
 
-    KanbanSender openSender(boolean strictOrder) {
-        return KanbanSender.open(connections.sendConnection, SENDER_SETTINGS.withStrictOrder(strictOrder), clock);
+    KanbanSender openSender(boolean strictOrder, boolean isForAlarms) {
+        SenderSettings settings = SENDER_SETTINGS.withStrictOrder(strictOrder);
+        return KanbanSender.open(connections.sendConnection(isForAlarms), settings, clock);
     }
 
     /** Opens a sender that refuses a message for a missing or unbound exchange, instead of holding up all later ones. */
-    KanbanSender openFailFastSender() {
-        return KanbanSender.open(connections.sendConnection, SENDER_SETTINGS.withWaitForExchange(false), clock);
+    KanbanSender openFailFastSender(boolean isForAlarms) {
+        SenderSettings settings = SENDER_SETTINGS.withWaitForExchange(false);
+        return KanbanSender.open(connections.sendConnection(isForAlarms), settings, clock);
     }
 
     /** Opens a sender for the batches of copies that go to the kanban log. It uses a separate connection. */

@@ -51,8 +51,8 @@ final class GroupLog implements AutoCloseable {
     private int pendingBytes;
     private long lastSentAtMillis;
 
-    GroupLog(GroupContext context) {
-        sender = context.openFailFastSender();
+    GroupLog(GroupContext context, boolean hasAlarmRule) {
+        sender = context.openFailFastSender(hasAlarmRule);
         retries = new LogRetries(context);
         clock = context.clock();
     }

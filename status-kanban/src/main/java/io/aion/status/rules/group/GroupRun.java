@@ -103,7 +103,7 @@ final class GroupRun implements AutoCloseable {
         this.context = context;
         confirms = new ConfirmTracker(groupThread);
         poisonDetector = new PoisonKanbanDetector(context.store());
-        log = new GroupLog(context);
+        log = new GroupLog(context, rules.stream().anyMatch(rule -> rule.has(Trait.RAISES_ALARMS)));
         // Create the downstream members first, because each member links to the next ones.
         for (int i = rules.size() - 1; i >= 0; i--) {
             this.journals.put(rules.get(i).instance(), journals.get(i));

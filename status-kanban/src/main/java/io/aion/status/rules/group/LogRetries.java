@@ -81,6 +81,6 @@ final class LogRetries implements AutoCloseable {
 
     private SendBuffer newBuffer() {
         // The buffer does not count toward the byte limit that the rules' outputs share, and needs no strict order.
-        return new SendBuffer(new AtomicLong(), () -> OutputSender.persistent(context.openSender(false)));
+        return new SendBuffer(new AtomicLong(), () -> OutputSender.persistent(context.openSender(false, false)));
     }
 }

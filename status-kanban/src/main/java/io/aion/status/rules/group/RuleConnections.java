@@ -2,8 +2,9 @@ package io.aion.status.rules.group;
 
 import io.aion.messaging.BrokerAddress;
 import io.aion.messaging.connection.BrokerConnection;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The connections to RabbitMQ that all rules (built-in processing steps) share. Each rule has its own channels, so a
@@ -14,15 +15,13 @@ public final class RuleConnections implements AutoCloseable {
     public final QueueProber queueProber;
 
     final PublishProbe publishProbe;
-    final BrokerConnection sendConnection;
     final BrokerConnection receiveConnection;
     // The total size of all rules' messages that RabbitMQ has not confirmed yet.
     final AtomicLong unconfirmedBytes = new AtomicLong();
-    private @Nullable BrokerConnection logConnection;
+    private final Map<String, BrokerConnection> sendConnections = new HashMap<>();
 
     /** Starts connecting in the background. Does not block if RabbitMQ is unreachable. */
     public RuleConnections(BrokerAddress address) {
-        sendConnection = BrokerConnection.open(address, "rules send");
         receiveConnection = BrokerConnection.open(address, "rules receive");
         // Use the receiving connection, because RabbitMQ blocks publishing connections when it runs out of memory or
         // disk.
@@ -31,14 +30,23 @@ public final class RuleConnections implements AutoCloseable {
     }
 
     /**
-     * Returns the connection on which rules send batches of copies to the kanban log, and opens it on first use. The
-     * copies are needed for kanban that are sent as transient messages, which bypass the log.
+     * Returns the connection on which a rule sends. RabbitMQ reads a connection in order, and throttles it as a whole,
+     * so alarms have their own. They would otherwise wait behind a burst of the other rules' outputs.
      */
-    synchronized BrokerConnection logConnection() {
-        if (logConnection == null) {
-            logConnection = BrokerConnection.open(sendConnection.address(), "rules log");
-        }
-        return logConnection;
+    BrokerConnection sendConnection(boolean isForAlarms) {
+        return openOnce(isForAlarms ? "rules alarms" : "rules send");
+    }
+
+    /**
+     * Returns the connection on which rules send batches of copies to the kanban log. The copies are needed for kanban
+     * that are sent as transient messages, which bypass the log.
+     */
+    BrokerConnection logConnection() {
+        return openOnce("rules log");
+    }
+
+    private synchronized BrokerConnection openOnce(String name) {
+        return sendConnections.computeIfAbsent(name, _ -> BrokerConnection.open(receiveConnection.address(), name));
     }
 
     @Override
@@ -46,9 +54,6 @@ public final class RuleConnections implements AutoCloseable {
         queueProber.close();
         publishProbe.close();
         receiveConnection.close();
-        sendConnection.close();
-        if (logConnection != null) {
-            logConnection.close();
-        }
+        sendConnections.values().forEach(BrokerConnection::close);
     }
 }

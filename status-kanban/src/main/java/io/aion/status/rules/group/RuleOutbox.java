@@ -46,24 +46,25 @@ final class RuleOutbox implements AutoCloseable {
         instance = definition.instance();
         queue = definition.queueName();
         clock = context.clock();
-        AtomicLong unconfirmedBytes = context.connections().unconfirmedBytes;
+        AtomicLong totalBytes = context.connections().unconfirmedBytes;
         boolean strictOrder = definition.strictOrder();
+        boolean isAlarm = definition.has(Trait.RAISES_ALARMS);
         // Only a rule that passes on each input may send in memory, that is, as transient messages. The outputs of
         // other rules, such as alarms, are always persistent.
         boolean inMemory =
                 definition.inMemoryKeys().entries().containsValue(true) && definition.has(Trait.HANDS_ON_EACH);
         toNext = new SendBuffer(
-                unconfirmedBytes,
+                totalBytes,
                 () -> inMemory
                         ? OutputSender.inMemory(
-                                context.openSender(strictOrder),
+                                context.openSender(strictOrder, false),
                                 context.openBatchSender(),
                                 definition.inMemoryKeys(),
                                 instance)
-                        : OutputSender.persistent(context.openSender(strictOrder)));
-        // The boolean argument selects strict order.
-        toOwnQueue = new SendBuffer(unconfirmedBytes, () -> OutputSender.persistent(context.openSender(true)));
-        toDeadLetters = new SendBuffer(unconfirmedBytes, () -> OutputSender.persistent(context.openSender(false)));
+                        : OutputSender.persistent(context.openSender(strictOrder, isAlarm)));
+        // The first argument selects strict order.
+        toOwnQueue = new SendBuffer(totalBytes, () -> OutputSender.persistent(context.openSender(true, false)));
+        toDeadLetters = new SendBuffer(totalBytes, () -> OutputSender.persistent(context.openSender(false, false)));
     }
 
     /** Sends an output that is not stored in Redis. Returns the future of its confirm without blocking. */
