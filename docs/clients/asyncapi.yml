@@ -51,7 +51,7 @@ channels:
   toQueue:
     address: to.{service}.{number}
     title: The bridge of clients that publish to a queue by name (QUEUE_TO)
-    description: What is sent there becomes a finished kanban of that instance with the key default.
+    description: What is sent there becomes a finished kanban of that instance with the key default. A rule gets no such queue.
     parameters: *instance
     messages:
       kanban: {$ref: '#/components/messages/kanban'}
