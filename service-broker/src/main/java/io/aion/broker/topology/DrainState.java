@@ -62,14 +62,18 @@ record DrainState(
             Instant now,
             Duration quietPeriod,
             Set<String> replacedQueues) {
+        Set<InstanceRef> desiredInstances = desired.queues().keySet().stream()
+                .flatMap(name -> Ownership.instanceRefOf(name).stream())
+                .collect(Collectors.toSet());
         Set<String> draining = observed.queues().values().stream()
                 .map(ObservedQueue::queue)
                 .filter(queue -> !desired.queues().containsKey(queue.name()) && Ownership.owns(queue))
                 .map(Queue::name)
+                // A rule keeps a bridge queue that exists, because the program that it replaces may still send to it.
+                .filter(name -> !name.startsWith(Names.TO_PREFIX)
+                        || !desiredInstances.contains(
+                                Ownership.instanceRefOf(name).orElseThrow()))
                 .collect(Collectors.toCollection(TreeSet::new));
-        Set<InstanceRef> desiredInstances = desired.queues().keySet().stream()
-                .flatMap(name -> Ownership.instanceRefOf(name).stream())
-                .collect(Collectors.toSet());
         // A removed instance is active, and may still send, while one of its queues is not quiet.
         Set<InstanceRef> removedInstances = new HashSet<>();
         Set<InstanceRef> activeInstances = new HashSet<>();

@@ -228,16 +228,17 @@ public final class TopologyPlan {
         for (Policy policy : observed.policies().values()) {
             if (!desired.policies().containsKey(policy.name())
                     && Ownership.owns(policy)
-                    && !matchesDrainingQueue(policy)) {
+                    && !matchesLeftoverQueue(policy)) {
                 actions.add(new TopologyAction.DeletePolicy(policy.name()));
             }
         }
     }
 
-    private boolean matchesDrainingQueue(Policy policy) {
+    private boolean matchesLeftoverQueue(Policy policy) {
         try {
             Pattern pattern = Pattern.compile(policy.pattern());
-            return drainState.drainingQueues().stream()
+            Stream<String> bridges = observed.queues().keySet().stream().filter(name -> name.startsWith(Names.TO_PREFIX));
+            return Stream.concat(drainState.drainingQueues().stream(), bridges)
                     .anyMatch(name -> pattern.matcher(name).find());
         } catch (PatternSyntaxException e) {
             return true; // AION did not write this pattern, so keep the policy

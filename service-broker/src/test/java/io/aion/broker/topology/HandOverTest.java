@@ -192,9 +192,29 @@ class HandOverTest {
         assertThat(InstanceRoutes.of(program).fingerprint(program.microservices().get("b")))
                 .isNotEqualTo(
                         InstanceRoutes.of(rule).fingerprint(rule.microservices().get("b")));
+    }
 
-        converge(TopologyCompiler.compile(rule, Files.LIMITS));
-        assertThat(world.queues).containsKey("before.b.001").doesNotContainKey("to.b.001");
+    @Test
+    void aProgramThatARuleReplacesCanStillSendItsLastOutputs() {
+        world = World.of(TopologyCompiler.compile(withOnly("b: {startup: yes, always: yes}"), Files.LIMITS));
+        world.consumers.put("before.b.001", 1);
+        world.messages.put("before.b.001", 5);
+        reconcileOnce(TopologyCompiler.compile(withOnly("b: {startup: yes, always: yes}"), Files.LIMITS));
+        // A bridge queue forwards at once, so it has always been empty.
+        advanceSeconds(60);
+
+        Topology rule = TopologyCompiler.compile(withOnly("b: {readyMade: {alarm: {when: n > 0}}}"), Files.LIMITS);
+        reconcileOnce(rule);
+        reconcileOnce(rule);
+
+        assertThat(world.queues).containsKey("to.b.001");
+        assertThat(world.policies).containsKey("aion.to.b.001");
+
+        world.consumers.put("before.b.001", 0);
+        world.messages.put("before.b.001", 0);
+        converge(TopologyCompiler.compile(withOnly("c: {startup: yes, always: yes}"), Files.LIMITS));
+        assertThat(world.queues).doesNotContainKey("to.b.001");
+        assertThat(world.policies).doesNotContainKey("aion.to.b.001");
     }
 
     @Test

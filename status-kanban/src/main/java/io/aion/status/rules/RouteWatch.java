@@ -129,8 +129,8 @@ final class RouteWatch {
         }
     }
 
-    /** Returns whether no rule lacks its routes, or the routes were checked recently. Thread-safe. */
+    /** Returns whether no rule runs on an earlier revision, or the routes were checked recently. Thread-safe. */
     boolean isFresh(Duration maxAge) {
-        return adoption.isComplete() || System.nanoTime() - lastCheckNanos < maxAge.toNanos();
+        return adoption.held().isEmpty() || System.nanoTime() - lastCheckNanos < maxAge.toNanos();
     }
 }

@@ -12,8 +12,11 @@ import io.aion.testing.OnRabbitMq;
 import io.aion.testing.TestRedis;
 import io.aion.topology.Names;
 import java.io.IOException;
+import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -173,6 +176,32 @@ class RoutesBeforeWorkTest extends HostedRules {
                 Running host = new Running(wires, TestRedis.get())) {
             host.file.reload();
             await().atMost(SOON).until(() -> host.host.revision().equals(host.file.revision()));
+        }
+    }
+
+    @Test
+    void otherRulesRunWhileANewRuleReadsItsLimitsAndLacksItsRoutes() throws Exception {
+        // Reading a named pipe lasts until its writer closes it.
+        Path pipe = home.resolve("limits.csv");
+        assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor())
+                .isZero();
+        try (Wires wires = new Wires("hot", "beyond");
+                Running host = new Running(wires, TestRedis.get())) {
+            String raised = wires.tap("hot", "raised.1");
+            host.follow(OLD);
+            recordRoutes(OLD);
+            host.awaitAlarms("hot");
+            host.follow(OLD + "  beyond: {readyMade: {alarm: {limits: limits.csv}}}\n");
+            try (Writer writer = Files.newBufferedWriter(pipe)) {
+                // The last look at the routes becomes older than the 1.5 s that a held rule accepts.
+                await().pollDelay(Duration.ofSeconds(2)).until(() -> true);
+                Files.delete(pipe);
+                Files.writeString(pipe, "tag,high\nheat,80");
+                writer.write("tag,high\nheat,80");
+                put(wires, "hot", 0, Map.of("n", 95));
+                assertThat(take(wires, raised, 1).getFirst().kanban().metadata())
+                        .containsEntry("n", 95L);
+            }
         }
     }
 
