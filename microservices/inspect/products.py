@@ -66,7 +66,7 @@ class Product:
         self.fault = ""
         """Why there is no judge, phrased to follow the product's name."""
         self.warning = ""
-        """A warning that lists the good pictures that may show a defect, or says that their bit depths differ."""
+        """A warning that lists the good pictures that may show a defect."""
         self.good_count = 0
         """The number of distinct good pictures."""
         self.size_bytes = 0
@@ -97,6 +97,10 @@ class Product:
             self._features = {digest: self._features[digest] for digest in self._digests.values() if isinstance(digest, bytes)}
             bad = {digest for file in files[1][-MAX_PICTURES:] if isinstance(digest := self._digests[file], bytes)}
             good, skipped = self._distinct(files[0][-MAX_PICTURES:], bad)
+            depths = {self._features[digest].bits for digest in good} - {0}
+            self.depth = BitDepth(max(depths, default=self._configured_bits), is_fixed=True) if len(depths) < 2 else None
+            if len(depths) == 1:
+                self._rescale(files[1][-MAX_PICTURES:], max(depths))
             # GoodPictures can only grow, so rebuild it if a picture was removed.
             if not set(self._learned_digests) <= good.keys():
                 self._good, self._learned_digests = GoodPictures(), []
@@ -117,11 +121,17 @@ class Product:
             outliers = [self._learned_digests[index] for index in (self.judge.outliers if self.judge else ())]
             names = ", ".join(sorted(good[digest].name for digest in outliers if digest not in taught_digests))
             self.warning = names and f"good pictures in {self._folders[0].name} may show a flaw, which would pass; remove them or teach them: {names}"
-            depths = {self._features[digest].bits for digest in good} - {0}
-            self.depth = BitDepth(max(depths, default=self._configured_bits), is_fixed=True) if len(depths) < 2 else None
-            if not self.depth and not self.warning:
-                self.warning = f"the good pictures in {self._folders[0].name} seem to differ in bit depth; if they are from one camera, set 'bits'"
+            if not self.depth:
+                log.warning("the good pictures in %s seem to differ in bit depth; if they are from one camera, set 'bits'", self._folders[0].name)
             self._log_result([good[digest] for digest in self._learned_digests], len(bad))
+
+    def _rescale(self, files: Sequence[FileVersion], bits: int) -> None:
+        """Relearns bad pictures at the depth at which they are judged. Otherwise their scores could not lower the limit."""
+        for file in files:
+            if isinstance(digest := self._digests[file], bytes) and self._features[digest].bits not in (0, bits):
+                with contextlib.suppress(aion.GiveUp):
+                    image = picture(read_file(file.path), lambda _: bits)
+                    self._features[digest] = Features(self._patches_of(image), thumbnail(image), bits)
 
     def _distinct(self, files: Sequence[FileVersion], bad: set[bytes]) -> tuple[dict[bytes, Path], Counter[str]]:
         """Returns the distinct good pictures, and why others were skipped. Duplicates would understate how good parts vary."""
@@ -202,7 +212,7 @@ class ProductCache:
 
     def warning(self) -> str:
         """Returns the warning of one product, or an empty string if none has a warning."""
-        return max((it.warning or (depth.warning() if (depth := it.depth) else "") for it in self._cache.copy().values()), default="")
+        return max((product.warning for product in self._cache.copy().values()), default="")
 
     def _size(self) -> int:
         return sum(product.size_bytes for product in self._cache.values())

@@ -288,11 +288,10 @@ def test_one_bright_pixel_changes_no_scale(device, tmp_path):
     save_pictures(folder := tmp_path / "pictures", map(dim, range(6)))
     device.start("inspect", settings := {"pictures": str(folder), "pixels": 112, "tolerance": 200})
     assert verdict(dim(21, 1030))["score"] == verdict(dim(21))["score"]
-    device.await_outage_report("a picture has more than 10 bits")
+    device.await_log("a picture has more than 10 bits")
     # Once such a picture is taught, only the setting can tell the depth.
     device.await_handled(put(device, dim(22, 1030), teach="good"))
-    assert "warning" in verdict(dim(21))["inspection"]
+    device.await_log("seem to differ in bit depth")
     device.stop()
     device.start("inspect", settings | {"bits": 12})
     assert verdict(dim(21, 1030))["good"] and not verdict(dim(51, flaw="broken corner"))["good"]
-    assert "warning" not in verdict(dim(21))["inspection"]

@@ -94,20 +94,20 @@ def second_pixel(data, fit):
 
 
 @pytest.mark.parametrize("bits", [10, 12, 14, 16])
-def test_configured_depth_ignores_a_bright_pixel_and_reports_one_that_does_not_fit(bits):
+def test_configured_depth_ignores_a_bright_pixel_and_reports_one_that_does_not_fit(bits, caplog):
     depth = BitDepth(bits, is_fixed=True)
     assert {second_pixel(dim_frame(glint), depth.fit) for glint in (400, 1030, 400)} == {463 >> (bits - 8)}
-    assert ("more than 10 bits" in depth.warning()) if bits == 10 else not depth.warning()
+    assert ("more than 10 bits" in caplog.text) if bits == 10 else not caplog.text
 
 
-def test_each_source_keeps_its_greatest_depth_also_after_a_restart(tmp_path):
+def test_each_source_keeps_its_greatest_depth_also_after_a_restart(tmp_path, caplog):
     def shade(source, glint):
         return second_pixel(dim_frame(glint), functools.partial(depths.fit, source))
 
     depths = SourceDepths(tmp_path / "depths", 0)
-    assert shade("left", 400) == 463 >> 2 and not depths.warning()
+    assert shade("left", 400) == 463 >> 2 and not caplog.text
     assert [shade("left", 1030), shade("left", 400), shade("right", 400)] == [463 >> 4, 463 >> 4, 463 >> 2]
-    assert depths.warning().startswith("left: a picture has more than 10 bits, so all pictures are read darker")
+    assert "more than 10 bits, so all pictures of its source are read darker" in caplog.text
     depths = SourceDepths(tmp_path / "depths", 0)
     assert shade("left", 400) == 463 >> 4
     depths = SourceDepths(tmp_path / "depths", 11)

@@ -107,7 +107,7 @@ class Inference:
             return trouble
         if sources := sorted(self._blank_sources):
             return f"{', '.join(sources)}: {BLANK_FAULT}"
-        return self._label_fault or self.runtime.trouble() or self._depths.warning() or self._overload.alert(time.monotonic())
+        return self._label_fault or self.runtime.trouble() or self._overload.alert(time.monotonic())
 
     def handle(self, work: aion.Work) -> None:
         """Sends one output kanban for each input in this kanban."""

@@ -3,13 +3,11 @@
 import contextlib
 import json
 import logging
-import time
 from pathlib import Path
 
 from readymade.incoming import replace_file
 
 COMMON_BITS = 8, 10, 12, 16  # 14 is omitted, because every dim 16-bit picture would be mistaken for it
-WARNING_SECONDS = 600
 
 log = logging.getLogger("readymade")
 
@@ -19,23 +17,18 @@ class BitDepth:
 
     def __init__(self, bits: int = 0, is_fixed: bool = False) -> None:
         self.bits, self._is_fixed = bits, is_fixed and bits > 0
-        self._warning, self._warn_until = "", 0.0
+        self._warned_bits = 0
 
     def fit(self, needed: int) -> int:
         """Returns the depth with which to read a picture whose brightest pixel needs that many bits, at most 16."""
-        if 0 < self.bits < needed:
-            effect = "its brightest pixels are read as white" if self._is_fixed else "all pictures are read darker from now on"
-            warning = f"a picture has more than {self.bits} bits, so {effect}; set 'bits' to the camera's bit depth"
-            if warning != self.warning():
-                log.warning("%s", warning)
-            self._warning, self._warn_until = warning, time.monotonic() + WARNING_SECONDS
+        # An outage would stop the heartbeat because of one glint, so this is only logged.
+        if self._warned_bits < self.bits < needed:
+            effect = "its brightest pixels are read as white" if self._is_fixed else "all pictures of its source are read darker from now on"
+            log.warning("a picture has more than %d bits, so %s; set 'bits' to the camera's bit depth", self.bits, effect)
+            self._warned_bits = self.bits
         if not self._is_fixed:
             self.bits = max(self.bits, next(bits for bits in COMMON_BITS if bits >= needed))
         return self.bits
-
-    def warning(self) -> str:
-        """Returns a warning if a recent picture has exceeded the depth, or else an empty string."""
-        return self._warning if time.monotonic() < self._warn_until else ""
 
 
 class SourceDepths:
@@ -55,7 +48,3 @@ class SourceDepths:
             with contextlib.suppress(OSError):
                 replace_file(self._file, json.dumps({name: each.bits for name, each in self._depths.items()}).encode())
         return depth.bits
-
-    def warning(self) -> str:
-        """Returns the warning of one source, or an empty string."""
-        return next((f"{source}: {text}" for source, depth in self._depths.copy().items() if (text := depth.warning())), "")
