@@ -110,20 +110,6 @@ class TrackRuleTest {
         assertThat(last("press.count")).isEqualTo(0L);
     }
 
-    @ParameterizedTest
-    @CsvSource({"0.5, 1", "0.75, 2"})
-    void trackThatHasFadedAwayContinuesOnlyInItsPlace(double y, long id) {
-        repeat(3, person(0.5, 0.5));
-        repeat(10, weakPerson(0.5, 0.5));
-        emptyFrames(8);
-        walk(0.5, y);
-
-        assertThat(bench.take().getLast().metadata()).satisfies(frame -> {
-            assertThat(Metadata.get(frame, "boxes.0.id")).isEqualTo(id);
-            assertThat(Metadata.get(frame, "door.in")).isEqualTo(0L);
-        });
-    }
-
     @Test
     void personWhoIsWeakAtFirstIsNoClutter() {
         repeat(4, weakPerson(0.8, 0.7));

@@ -90,10 +90,7 @@ final class Tracker {
         Set<Box> clutterBoxes = clutter.find(boxes);
         for (Track track : tracks) {
             double seconds = (time - track.seenAt) / 1000.0;
-            // A track that has faded away on weak boxes must not jump to the next object that passes.
-            boolean hasFaded = track.seenAt - track.strongAt > DOUBT_MILLIS && time - track.seenAt > DOUBT_MILLIS;
-            double speed = track.isConfirmed() ? DRIFT : UNKNOWN_SPEED;
-            double reach = hasFaded ? JITTER : Math.min(JITTER + seconds * speed, MAX_DISTANCE);
+            double reach = Math.min(JITTER + seconds * (track.isConfirmed() ? DRIFT : UNKNOWN_SPEED), MAX_DISTANCE);
             boolean takesClutter = time - track.strongAt <= DOUBT_MILLIS;
             double weakReach = track.isConfirmed() && (takesClutter || track.evidence >= PROOF) ? JITTER : 0;
             Point predicted = track.predictCenter(time);
