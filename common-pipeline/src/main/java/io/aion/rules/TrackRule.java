@@ -101,7 +101,7 @@ final class TrackRule implements Rule {
                 .sorted()
                 .findFirst()
                 .map(name -> "gets fewer than 2 frames a second from '" + name + "', so its counts may be too low."
-                        + " Shorten the camera's 'every', or use a faster model")
+                        + " Shorten the camera's 'every', unless a health alert says that the model is too slow")
                 .or(() -> state.entries().keySet().stream()
                         .filter(name ->
                                 Math.abs(now - Metadata.getLong(state.value(name), TOO_FAST_KEY, 0)) < ALERT_MILLIS)
