@@ -79,8 +79,8 @@ public final class Simulation {
     private void callDueTimers() {
         StoredState.StoredTimer timer;
         while ((timer = stored.nextDueTimer(now.toEpochMilli()).orElse(null)) != null) {
-            timerOutputs.addAll(outputsOf(
-                    Handling.of(Kanban.empty()).by(handler, stored, timer.id(), Handling.DEFAULT_SENDER, timer.name())));
+            timerOutputs.addAll(outputsOf(Handling.of(Kanban.empty())
+                    .by(handler, stored, timer.id(), Handling.DEFAULT_SENDER, timer.name())));
         }
     }
 

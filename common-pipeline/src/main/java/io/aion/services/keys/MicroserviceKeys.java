@@ -227,7 +227,8 @@ public final class MicroserviceKeys {
                             "period"),
                     Key.of(
                             "stopTimeout",
-                            new WholeNumber(3, 120, "the unit is seconds, and a shutdown of AION may take only 150 s", 1000),
+                            new WholeNumber(
+                                    3, 120, "the unit is seconds, and a shutdown of AION may take only 150 s", 1000),
                             "10",
                             "seconds that the microservice may take to finish its work when AION stops it",
                             "terminationGracePeriodSeconds",

@@ -120,9 +120,7 @@ public final class BatchGates {
     private boolean allowsBatches(String name, Topology desired, Instant now) {
         long maxBytes = desired.ruleQueues().contains(name) ? MAX_READY_BYTES_OF_RULE : MAX_READY_BYTES;
         return observer.loads().get(name) instanceof QueueLoad load
-                ? load.consumers() > 0
-                        && load.bytes() < maxBytes
-                        && !load.isStalledSince(now.minus(STALL_THRESHOLD))
+                ? load.consumers() > 0 && load.bytes() < maxBytes && !load.isStalledSince(now.minus(STALL_THRESHOLD))
                 : !observer.hasBindingWithArguments(name) && upgradeFiles.canAllFallbacksRead("batches");
     }
 }

@@ -86,7 +86,8 @@ final class RunFolder {
 
         /** Returns a copy with a different start time. */
         RunRecord withStartTime(Instant time) {
-            return new RunRecord(id, runId, fingerprint, queue, waitingCount, time, directory, outputOffset, stopTimeout);
+            return new RunRecord(
+                    id, runId, fingerprint, queue, waitingCount, time, directory, outputOffset, stopTimeout);
         }
     }
 

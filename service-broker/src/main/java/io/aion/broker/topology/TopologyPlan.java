@@ -237,7 +237,8 @@ public final class TopologyPlan {
     private boolean matchesLeftoverQueue(Policy policy) {
         try {
             Pattern pattern = Pattern.compile(policy.pattern());
-            Stream<String> bridges = observed.queues().keySet().stream().filter(name -> name.startsWith(Names.TO_PREFIX));
+            Stream<String> bridges =
+                    observed.queues().keySet().stream().filter(name -> name.startsWith(Names.TO_PREFIX));
             return Stream.concat(drainState.drainingQueues().stream(), bridges)
                     .anyMatch(name -> pattern.matcher(name).find());
         } catch (PatternSyntaxException e) {

@@ -88,8 +88,9 @@ class NextOwnerTest extends RealProcesses {
     @Test
     void aShutdownOfAionWaitsForTheStopTimeout() throws Exception {
         startJobThatNeedsASecondToStop();
-        String script = "until_true() { for _ in $(seq $(($1 * 10))); do ! \"$2\" \"$3\" || return 0; sleep 0.1; done; false; }\n"
-                + ". ../scripts/lib/instances.sh; end_instances \"$1\" 0";
+        String script =
+                "until_true() { for _ in $(seq $(($1 * 10))); do ! \"$2\" \"$3\" || return 0; sleep 0.1; done; false; }\n"
+                        + ". ../scripts/lib/instances.sh; end_instances \"$1\" 0";
         Process ending = new ProcessBuilder("bash", "-c", script, "bash", home.toString()).start();
         assertThat(ending.waitFor()).isZero();
         runtime = open(Duration.ofSeconds(5));
@@ -98,7 +99,8 @@ class NextOwnerTest extends RealProcesses {
 
     /** Starts the job with a stop timeout of 30 s, and closes the runtime. */
     private void startJobThatNeedsASecondToStop() {
-        String script = "trap 'trap \"\" TERM; sleep 1; echo finished; exit 7' TERM; echo ready; while :; do sleep 0.1; done";
+        String script =
+                "trap 'trap \"\" TERM; sleep 1; echo finished; exit 7' TERM; echo ready; while :; do sleep 0.1; done";
         runtime.start(
                 ID,
                 launch(Optional.of(Duration.ofSeconds(30)), Map.of("AION_HOME", home.toString()), "sh", "-c", script),

@@ -189,7 +189,8 @@ class HandOverTest {
         assertThat(world.queues).containsKey("to.b.001");
         assertThat(reconcileOnce(desired).unroutedSenders()).isEmpty();
         // The rule's recorded routes must not pass for those of the program.
-        assertThat(InstanceRoutes.of(program).fingerprint(program.microservices().get("b")))
+        assertThat(InstanceRoutes.of(program)
+                        .fingerprint(program.microservices().get("b")))
                 .isNotEqualTo(
                         InstanceRoutes.of(rule).fingerprint(rule.microservices().get("b")));
     }

@@ -50,8 +50,8 @@ public final class TestFile {
 
     private static final long MAX_KANBAN_PER_STEP = 100_000_000;
 
-    private static final List<String> STEP_KEYS =
-            List.of("from", "to", "number", "key", "metadata", "files", "payloads", "every", "for", "wait", "recording");
+    private static final List<String> STEP_KEYS = List.of(
+            "from", "to", "number", "key", "metadata", "files", "payloads", "every", "for", "wait", "recording");
 
     private final Wiring wiring;
     private final Path folder;
@@ -178,7 +178,11 @@ public final class TestFile {
         try {
             // With the maximum of readers, no program deletes the payload, so repeated kanban can share it.
             PayloadReference reference = new PayloadReference(
-                    Place.FILE, "test_1", KanbanId.newFlowId(clock), file.toFile().length(), Payload.MAX_READERS);
+                    Place.FILE,
+                    "test_1",
+                    KanbanId.newFlowId(clock),
+                    file.toFile().length(),
+                    Payload.MAX_READERS);
             files.put(reference, file);
             Kanban kanban = Attachment.of(Kanban.of(spec.metadata()), Map.of(payload.key(), reference), "", 0, clock)
                     .kanban();

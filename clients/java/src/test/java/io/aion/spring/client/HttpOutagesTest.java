@@ -31,7 +31,8 @@ import org.springframework.web.client.RestClient;
 /** Tests the outage exceptions of a generated project, with {@code RestClient} on both HTTP libraries of the JDK. */
 class HttpOutagesTest {
 
-    private static final String TEMPLATE = "../../aionctl/src/main/resources/io/aion/ctl/new/java/application.properties";
+    private static final String TEMPLATE =
+            "../../aionctl/src/main/resources/io/aion/ctl/new/java/application.properties";
     private static final String PROPERTY = "aion.microservice.outage-exceptions";
 
     private HttpServer server;

@@ -183,7 +183,10 @@ class StarterTest {
         new ApplicationContextRunner()
                 .withConfiguration(AutoConfigurations.of(KanbanAutoConfiguration.class))
                 .withPropertyValues(
-                        "AION_AMQP_URL=" + host.amqp(), "SERVICE_NAME=watch", "AION_HOME=/nowhere", "AION_STOP_SECONDS=3")
+                        "AION_AMQP_URL=" + host.amqp(),
+                        "SERVICE_NAME=watch",
+                        "AION_HOME=/nowhere",
+                        "AION_STOP_SECONDS=3")
                 .withBean(Slow.class, () -> slow)
                 .run(context -> {
                     publishInput("k1", 1);
