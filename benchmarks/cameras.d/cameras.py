@@ -136,7 +136,7 @@ def measure_loop(run: Run, model: Path, streams: Streams) -> None:
 
 def read_log() -> list[dict[str, Any]]:
     time.sleep(LOG_DELAY_SECONDS)
-    command = [PROJECT / "scripts/aionctl", "get", "kanban", "--from", "24h", "--save", STATE / "log.jsonl"]
+    command = [str(PROJECT / "scripts/aionctl"), "get", "kanban", "--from", "24h", "--save", str(STATE / "log.jsonl")]
     subprocess.run(command, env={**os.environ, "STATE": str(STATE)}, stdout=subprocess.DEVNULL, check=True)
     return [json.loads(line) for line in (STATE / "log.jsonl").read_text().splitlines()]
 

@@ -81,7 +81,8 @@ class Streams(http.server.ThreadingHTTPServer):
                 margin = max(0, len(picture) - picture.shape[1] * 9 // 16) // 2
                 scaled = cv2.resize(picture[margin : len(picture) - margin], (width, height))
                 noisy = cv2.add(scaled, noise[random.integers(height) :][:height], dtype=cv2.CV_8U)
-                clip.mux(stream.encode(av.VideoFrame.from_ndarray(cv2.cvtColor(noisy, cv2.COLOR_BGR2YUV_I420), "yuv420p")))
+                planes = cv2.cvtColor(noisy, cv2.COLOR_BGR2YUV_I420).astype(np.uint8)
+                clip.mux(stream.encode(av.VideoFrame.from_ndarray(planes, "yuv420p")))
             clip.mux(stream.encode())
 
 
