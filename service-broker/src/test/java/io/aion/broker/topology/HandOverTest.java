@@ -190,9 +190,9 @@ class HandOverTest {
         assertThat(reconcileOnce(desired).unroutedSenders()).isEmpty();
         // The rule's recorded routes must not pass for those of the program.
         assertThat(InstanceRoutes.of(program)
-                        .fingerprint(program.microservices().get("b")))
-                .isNotEqualTo(
-                        InstanceRoutes.of(rule).fingerprint(rule.microservices().get("b")));
+                        .fingerprint(program.microservice("b").orElseThrow()))
+                .isNotEqualTo(InstanceRoutes.of(rule)
+                        .fingerprint(rule.microservice("b").orElseThrow()));
     }
 
     @Test
