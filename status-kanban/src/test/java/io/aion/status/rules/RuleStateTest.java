@@ -92,8 +92,11 @@ class RuleStateTest extends HostedRules {
                         rule,
                         Kanban.of(Map.of("recipe", "oats", "note", "oats", "door", "b", "n", 1)),
                         Trail.first(KanbanId.newFlowId(Clock.systemUTC()), "planner", 1, 1));
+                // An output stays in the store until RabbitMQ confirms it, and an erasure leaves it there.
                 await().atMost(SOON)
-                        .untilAsserted(() -> assertThat(storedState(host, rule)).contains("V-4711", "oats"));
+                        .untilAsserted(() -> assertThat(storedState(host, rule))
+                                .contains("V-4711", "oats")
+                                .doesNotContain("output:"));
             }
 
             ServiceTimeRange all = new ServiceTimeRange("desk", Instant.EPOCH, Instant.now());
