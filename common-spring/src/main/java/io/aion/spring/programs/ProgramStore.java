@@ -3,12 +3,13 @@ package io.aion.spring.programs;
 import io.aion.programs.ContentHash;
 import io.aion.programs.ProgramManifest;
 import io.aion.programs.ProgramManifest.ProgramFile;
-import io.aion.spring.AtomicFile;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
@@ -127,9 +128,16 @@ public final class ProgramStore {
 
     /** Syncs a partial file or folder, and moves it into place. */
     public static void commit(Path entry) throws IOException {
-        AtomicFile.fsync(partialPath(entry));
+        sync(partialPath(entry));
         Files.move(partialPath(entry), entry, StandardCopyOption.ATOMIC_MOVE);
-        AtomicFile.fsync(entry.resolveSibling("."));
+        sync(entry.resolveSibling("."));
+    }
+
+    /** Syncs a file, or a folder's entries, to disk. */
+    private static void sync(Path path) throws IOException {
+        try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
+            channel.force(true);
+        }
     }
 
     /**
