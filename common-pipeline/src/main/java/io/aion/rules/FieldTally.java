@@ -44,8 +44,9 @@ final class FieldTally {
         senders = new ArrayList<>(Metadata.asList(storedSenders));
     }
 
+    /** Returns a compact copy, because a plant's windows hold 100,000 tallies and replace each every second. */
     Map<String, @Nullable Object> toStoredValue() {
-        return aggregates;
+        return Map.copyOf(aggregates);
     }
 
     /**

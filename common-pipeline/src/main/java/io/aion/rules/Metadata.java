@@ -17,7 +17,7 @@ public final class Metadata {
     private static final int MAX_VALUE_LENGTH = 200;
 
     /** The overhead that {@link #estimateSize} counts for each map entry or list element. */
-    private static final int OVERHEAD_BYTES = 16;
+    static final long OVERHEAD_BYTES = 16;
 
     /** Marks a missing field, since null is a valid value. */
     private enum Absent {

@@ -83,7 +83,7 @@ public final class RuleState {
     public void put(String name, StateEntry entry) {
         remove(name);
         entries.put(name, entry);
-        StateSize.EntrySize entrySize = StateSize.measure(name, entry, sizeOf(entry.value()));
+        StateSize.EntrySize entrySize = size.measure(name, entry);
         sizes.put(name, entrySize);
         totalBytes += entrySize.contentBytes();
         size.count(entrySize, 1);
@@ -179,7 +179,7 @@ public final class RuleState {
         }
         for (Map.Entry<String, StateEntry> entry : step.written().entrySet()) {
             newCount += entries.containsKey(entry.getKey()) ? 0 : 1;
-            newBytes += sizeOf(entry.getValue().value()) - storedSizeOf(entry.getKey());
+            newBytes += size.measure(entry.getKey(), entry.getValue()).contentBytes() - storedSizeOf(entry.getKey());
         }
         Set<String> removedNames = new HashSet<>(step.removed());
         for (String candidate : evictableNames) {
@@ -228,12 +228,6 @@ public final class RuleState {
                 List.of(),
                 Map.of(name, new StateEntry(Metadata.with(entry.value(), key, value), entry.due(), entry.evictable())),
                 Set.of());
-    }
-
-    /** Counts the senders only if they dwarf the values, so that a state that fit into an earlier release still fits. */
-    private static long sizeOf(Map<String, @Nullable Object> value) {
-        long size = Metadata.estimateSize(value);
-        return Math.max(size - Metadata.estimateSize(value.get(SENDERS_KEY)), size / 8);
     }
 
     private long storedSizeOf(String name) {

@@ -3,7 +3,7 @@ package io.aion.rules;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.function.ToLongFunction;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +15,9 @@ final class StateSize {
     /** The estimates for one entry. They are kept, because measuring a large entry costs more than updating it. */
     record EntrySize(long contentBytes, long heapBytes, long redisBytes) {}
 
+    private record Measured(String name, StateEntry entry, EntrySize size) {}
+
+    private @Nullable Measured last;
     private volatile long heapBytes;
     private volatile long redisBytes;
 
@@ -26,10 +29,21 @@ final class StateSize {
         return redisBytes;
     }
 
-    /** Measures an entry, whose content counts with the given size towards {@link RuleState#MAX_BYTES}. */
-    static EntrySize measure(String name, StateEntry entry, long contentBytes) {
-        long heap = 160 + onHeap(name) + onHeap(entry.value());
-        return new EntrySize(contentBytes, heap, 250 + 2 * asJson(name) + asJson(entry.value()));
+    /** Measures an entry. A step's entry is measured before and after it is accepted, so the last result is kept. */
+    @SuppressWarnings("ReferenceEquality") // Comparing the contents would cost as much as measuring them.
+    EntrySize measure(String name, StateEntry entry) {
+        if (last != null && last.entry == entry && last.name.equals(name)) {
+            return last.size;
+        }
+        Meter all = new Meter();
+        Meter senders = new Meter();
+        all.add(entry.value());
+        senders.add(entry.value().get(RuleState.SENDERS_KEY));
+        // The senders count only if they dwarf the values, so that a state that fit into an earlier release still fits.
+        long content = Math.max(all.content - senders.content, all.content / 8);
+        all.add(name);
+        last = new Measured(name, entry, new EntrySize(content, 160 + all.heap, 250 + asJson(name) + all.json));
+        return last.size;
     }
 
     /** Adds an entry if {@code sign} is 1, and subtracts it if {@code sign} is -1. */
@@ -39,33 +53,48 @@ final class StateSize {
         redisBytes += sign * entry.redisBytes();
     }
 
-    /** Leaves out the keys of maps, because the entries share most of those strings. */
-    private static long onHeap(@Nullable Object value) {
-        return switch (value) {
-            case Map<?, ?> map -> 96 + 32L * map.size() + sum(map.values(), StateSize::onHeap);
-            case List<?> list -> 48 + 4L * list.size() + sum(list, StateSize::onHeap);
-            case String text -> 40 + Math.min(2L * text.length(), asJson(text));
-            // The JVM shares small whole numbers.
-            case Number number -> number instanceof Long whole && whole == whole.byteValue() ? 0 : 16;
-            case null, default -> 0;
-        };
+    private static long asJson(String text) {
+        return 3 + text.getBytes(StandardCharsets.UTF_8).length;
     }
 
-    private static long asJson(@Nullable Object value) {
-        return switch (value) {
-            case Map<?, ?> map -> 2 + sum(map.keySet(), StateSize::asJson) + sum(map.values(), StateSize::asJson);
-            case List<?> list -> 2 + sum(list, StateSize::asJson);
-            case String text -> 3 + text.getBytes(StandardCharsets.UTF_8).length;
-            // The average length of the times, counts and measurements in a window.
-            case null, default -> 9;
-        };
-    }
+    /** Adds up the sizes of JSON values. {@code content} is the size by {@link Metadata#estimateSize}. */
+    private static final class Meter implements BiConsumer<Object, @Nullable Object> {
 
-    private static long sum(Iterable<?> values, ToLongFunction<@Nullable Object> size) {
-        long total = 0;
-        for (Object value : values) {
-            total += size.applyAsLong(value);
+        private static final Class<?> COMPACT_MAP = Map.of(1, 1, 2, 2).getClass();
+
+        long content;
+        long heap;
+        long json;
+
+        void add(@Nullable Object value) {
+            if (value instanceof String text) {
+                long bytes = asJson(text);
+                content += text.length();
+                heap += 40 + Math.min(2L * text.length(), bytes);
+                json += bytes;
+            } else if (value instanceof Map<?, ?> map) {
+                heap += map.getClass() == COMPACT_MAP ? 32 + 16L * map.size() : 96 + 32L * map.size();
+                json += 2;
+                map.forEach(this);
+            } else if (value instanceof List<?> list) {
+                content += Metadata.OVERHEAD_BYTES * list.size();
+                heap += 48 + 4L * list.size();
+                json += 2;
+                list.forEach(this::add);
+            } else {
+                // The JVM shares small whole numbers.
+                heap += value instanceof Number && !(value instanceof Long whole && whole == whole.byteValue()) ? 16 : 0;
+                // The average length of the times, counts and measurements in a window.
+                json += 9;
+            }
         }
-        return total;
+
+        /** Adds the entry of a map. Its key takes no heap, because the entries share most of those strings. */
+        @Override
+        public void accept(Object key, @Nullable Object value) {
+            content += Metadata.OVERHEAD_BYTES + key.toString().length();
+            json += asJson(key.toString());
+            add(value);
+        }
     }
 }

@@ -69,6 +69,8 @@ final class WindowEntry {
     /** The current value of each field that is time-weighted or may be omitted from a partial reading. */
     private final Map<String, @Nullable Object> heldValues;
 
+    private final Map<String, @Nullable Object> storedSenders;
+
     /**
      * Loads an entry. If the entry stores no wake-up time, its timer is due {@code waitMillis} after the end of its
      * first window.
@@ -78,13 +80,13 @@ final class WindowEntry {
         feeders = stored.isEmpty() || stored.containsKey("feeders") ? Metadata.asObject(stored.get("feeders")) : null;
         clockState = Metadata.asObject(stored.get(SourceClock.KEY));
         heldValues = new HashMap<>(Metadata.asObject(stored.get("held")));
-        Map<String, @Nullable Object> senders = Metadata.asObject(stored.get(RuleState.SENDERS_KEY));
+        storedSenders = Metadata.asObject(stored.get(RuleState.SENDERS_KEY));
         Metadata.asObject(stored.get("open")).forEach((key, tallies) -> {
             long start = Long.parseLong(key);
             Window window = new Window(start, storedEnd(stored, key), new HashMap<>());
             Metadata.asObject(tallies)
                     .forEach((field, tally) ->
-                            window.tallies().put(field, new FieldTally(tally, senders.get(key + " " + field))));
+                            window.tallies().put(field, new FieldTally(tally, storedSenders.get(key + " " + field))));
             openWindows.put(start, window);
         });
         latestEventTime = Metadata.getLong(stored, "latest", Long.MIN_VALUE);
@@ -300,7 +302,7 @@ final class WindowEntry {
             Map<String, Object> tallies = new HashMap<>();
             window.tallies().forEach((field, tally) -> {
                 tallies.put(field, tally.toStoredValue());
-                senders.put(start + " " + field, tally.senders());
+                senders.put(start + " " + field, List.copyOf(tally.senders()));
             });
             talliesByStart.put(start.toString(), tallies);
             if (window.end() != start + commonLength) {
@@ -314,7 +316,8 @@ final class WindowEntry {
         stored.put("held", heldValues);
         stored.put("open", talliesByStart);
         stored.put("ends", irregularEnds);
-        stored.put(RuleState.SENDERS_KEY, senders);
+        // The senders rarely change, and a new copy would only be garbage in the old generation.
+        stored.put(RuleState.SENDERS_KEY, senders.equals(storedSenders) ? storedSenders : senders);
         stored.values().removeIf(Map.of()::equals);
         stored.put("length", commonLength);
         stored.put("latest", latestEventTime);

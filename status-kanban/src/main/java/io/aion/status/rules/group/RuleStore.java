@@ -33,7 +33,6 @@ import org.springframework.data.redis.core.ScanOptions;
 import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.data.redis.core.script.RedisScript;
 import redis.clients.jedis.exceptions.JedisException;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Stores the state of rules (built-in microservices such as {@code alarm}) in Redis, in one hash per instance. Every
@@ -50,18 +49,23 @@ public final class RuleStore {
      * Commits several hashes atomically, in memory and in the append-only file. The version check rejects a commit that
      * arrives after its caller has timed out. Redis checks its memory limit only before a script's first write. All
      * HSET calls therefore precede the HDEL calls, so that a full Redis rejects the whole commit.
+     *
+     * <p>ARGV has each hash's version, then each one's arguments for HSET, then those for HDEL. Each list of arguments
+     * begins with its length.
      */
     private static final RedisScript<Long> COMMIT_SCRIPT =
             RedisScript.of("""
-            local commits = cjson.decode(ARGV[1])
-            local function call(command, key, values)
-              for i = 1, #values, 1000 do redis.call(command, key, unpack(values, i, math.min(i + 999, #values))) end
+            local at = #KEYS + 1
+            local function call(command, key)
+              local last = at + ARGV[at]
+              for i = at + 1, last, 1000 do redis.call(command, key, unpack(ARGV, i, math.min(i + 999, last))) end
+              at = last + 1
             end
             for i, key in ipairs(KEYS) do
-              if (redis.call('HGET', key, '%s') or '0') ~= commits[i].version then return 0 end
+              if (redis.call('HGET', key, '%s') or '0') ~= ARGV[i] then return 0 end
             end
-            for i, key in ipairs(KEYS) do call('HSET', key, commits[i].written) end
-            for i, key in ipairs(KEYS) do call('HDEL', key, commits[i].removed) end
+            for _, key in ipairs(KEYS) do call('HSET', key) end
+            for _, key in ipairs(KEYS) do call('HDEL', key) end
             return 1
             """.formatted(RuleJournal.VERSION_FIELD), Long.class);
 
@@ -235,19 +239,18 @@ public final class RuleStore {
         if (commits.isEmpty()) {
             return;
         }
-        List<String> keys = new ArrayList<>();
-        List<Map<String, Object>> changes = new ArrayList<>();
-        commits.forEach((key, commit) -> {
-            keys.add(key);
-            List<String> written = commit.writtenFields().entrySet().stream()
-                    .flatMap(field -> Stream.of(field.getKey(), field.getValue()))
-                    .toList();
-            changes.add(Map.of(
-                    "version", Long.toString(commit.version()), "written", written, "removed", commit.removedFields()));
+        List<String> arguments = new ArrayList<>();
+        commits.values().forEach(commit -> arguments.add(Long.toString(commit.version())));
+        commits.values().forEach(commit -> {
+            arguments.add(Integer.toString(2 * commit.writtenFields().size()));
+            commit.writtenFields().forEach((field, value) -> arguments.addAll(List.of(field, value)));
+        });
+        commits.values().forEach(commit -> {
+            arguments.add(Integer.toString(commit.removedFields().size()));
+            arguments.addAll(commit.removedFields());
         });
         // The script returns 1 on success, and 0 if a version does not match.
-        if (!Long.valueOf(1)
-                .equals(redis.execute(COMMIT_SCRIPT, keys, JsonMapper.shared().writeValueAsString(changes)))) {
+        if (!Long.valueOf(1).equals(redis.execute(COMMIT_SCRIPT, List.copyOf(commits.keySet()), arguments.toArray()))) {
             throw versionConflict();
         }
     }
