@@ -131,6 +131,13 @@ public final class RuleState {
         return Collections.unmodifiableMap(entries);
     }
 
+    /** Returns a copy for reading the entries. It has no timers, window ends or sizes. */
+    public RuleState copyEntries() {
+        RuleState copy = new RuleState();
+        copy.entries.putAll(entries);
+        return copy;
+    }
+
     /** Returns the number of entries that can't be evicted. */
     int unevictableCount() {
         return entries.size() - evictableNames.size();

@@ -163,7 +163,7 @@ public final class RuleHost implements AutoCloseable {
     }
 
     /**
-     * Applies a function to an instance's state, which the function must not retain or modify. Returns empty if the
+     * Applies a function to a copy of the entries in an instance's state. Returns empty if the
      * instance is not a rule or its state has not been loaded.
      */
     public <T> Optional<T> readState(Instance instance, BiFunction<Rule, RuleState, T> reader) {

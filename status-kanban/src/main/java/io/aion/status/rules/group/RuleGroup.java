@@ -105,11 +105,11 @@ public final class RuleGroup implements AutoCloseable {
     }
 
     /**
-     * Applies a function to an instance's state. Returns empty if the instance is not in this group or its state has
+     * Applies a function to a copy of an instance's entries. Returns empty if the instance is not in this group or its state has
      * not been loaded.
      */
     public <T> Optional<T> readState(Instance instance, BiFunction<Rule, RuleState, T> reader) {
-        return findMember(instance).map(member -> member.journal.read(reader));
+        return findMember(instance).map(member -> member.journal.readCopy(reader));
     }
 
     /**

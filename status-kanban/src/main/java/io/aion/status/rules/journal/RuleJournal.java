@@ -72,6 +72,9 @@ public final class RuleJournal {
     private final HandledIds handledIds = new HandledIds();
     private final List<UnsentOutput> waitingOutputs = new ArrayList<>();
     private final boolean needsStore;
+    /** Readers take turns, so that many of them use no more than one core. */
+    private final Object readerLock = new Object();
+
     private long version;
     private long now;
     private long committedNow;
@@ -182,7 +185,17 @@ public final class RuleJournal {
         budget.add(instance, rule, state);
     }
 
-    /** Applies a function to the state, which the function must not retain or modify. Thread-safe. */
+    /**
+     * Applies a function to a {@linkplain RuleState#copyEntries copy of the entries}. The rule goes on meanwhile, because
+     * screens that list thousands of alarms would otherwise leave it no time. Thread-safe.
+     */
+    public <T> T readCopy(BiFunction<Rule, RuleState, T> reader) {
+        synchronized (readerLock) {
+            return reader.apply(rule, read((_, current) -> current.copyEntries()));
+        }
+    }
+
+    /** Applies a function to the state, which the function must not retain or modify. Blocks the rule meanwhile. */
     public synchronized <T> T read(BiFunction<Rule, RuleState, T> reader) {
         return reader.apply(rule, state);
     }
