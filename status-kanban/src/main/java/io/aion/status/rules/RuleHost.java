@@ -347,13 +347,15 @@ public final class RuleHost implements AutoCloseable {
         groupedFile = appliedFile;
         stopGroups(outdatedGroups);
         groups.keySet().retainAll(desiredGroups);
+        boolean lacksLimits = planned.stream().anyMatch(limitFiles::isMissing);
         desiredGroups.stream()
                 .filter(group -> group.stream().noneMatch(limitFiles::isMissing))
+                .filter(group -> initialized || !lacksLimits || !RuleGroupPlanner.canStartLate(group, planned))
                 .forEach(group -> groups.computeIfAbsent(group, _ -> new RuleGroup(group, context())));
         groups.forEach((members, group) -> members.forEach(rule -> groupByInstance.put(rule.instance(), group)));
         routes.updatePauses(groups, groupedRevision);
         // A long limits file takes seconds to load, so the groups that don't need it have started first.
-        if (planned.stream().anyMatch(limitFiles::isMissing)) {
+        if (lacksLimits) {
             planned.stream().filter(limitFiles::isMissing).forEach(limitFiles::loadIfMissing);
             regroup(appliedFile);
             return;

@@ -286,6 +286,16 @@ public final class RuleGroupPlanner {
     }
 
     /**
+     * Returns whether a group only has windows on which no rule depends. At AION's start, such a group lets the limits
+     * load first, because its state can be large enough to keep a small processor busy.
+     */
+    public static boolean canStartLate(List<RuleDefinition> group, List<RuleDefinition> allRules) {
+        return group.stream()
+                .allMatch(rule -> rule.kind().equals("window")
+                        && allRules.stream().noneMatch(other -> other.upstream().contains(rule.instance())));
+    }
+
+    /**
      * Returns the start, and all instances that pass the filter and are reachable from the start through instances that
      * also pass it.
      */
