@@ -21,14 +21,20 @@ public final class RoutesFile {
      * @param overdue the microservices that have waited for their routes for too long, each with the reason
      * @param pauseId a new value asks the rules that still run on an earlier revision to pause. An empty one ends the
      *     pause
+     * @param detours the queues from which the service broker is yet to move kanban, each with the receiving
+     *     microservice, or with an empty string for any. A detour is listed before it gets kanban
+     * @param awaitsPlan whether the service broker has yet to compare RabbitMQ with this revision, so that detours may
+     *     be missing
      */
     public record State(
-            String revision, Map<String, String> fingerprints, Map<String, String> overdue, String pauseId) {
+            String revision, Map<String, String> fingerprints, Map<String, String> overdue, String pauseId, Map<String, String> detours, Boolean awaitsPlan) {
         public State {
             fingerprints = Map.copyOf(fingerprints);
             overdue = Map.copyOf(overdue);
-            // Earlier releases do not write this field.
+            // Earlier releases do not write these fields.
             pauseId = Objects.requireNonNullElse(pauseId, "");
+            detours = Map.copyOf(Objects.requireNonNullElse(detours, Map.of()));
+            awaitsPlan = Objects.requireNonNullElse(awaitsPlan, false);
         }
     }
 
@@ -60,9 +66,9 @@ public final class RoutesFile {
     }
 
     /** Stores the state for the revision in effect. Writes nothing if the file already has that state. */
-    public void write(Map<String, String> fingerprints, Map<String, String> overdue, String pauseId)
+    public void write(Map<String, String> fingerprints, Map<String, String> overdue, String pauseId, Map<String, String> detours, boolean awaitsPlan)
             throws IOException {
-        State state = new State(revisionInEffect(), fingerprints, overdue, pauseId);
+        State state = new State(revisionInEffect(), fingerprints, overdue, pauseId, detours, awaitsPlan);
         if (!parse().equals(Optional.of(state))) {
             file.writeJson(state);
         }

@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -127,14 +126,6 @@ public final class ServicesView {
         } finally {
             lastCheckNanos = System.nanoTime();
         }
-    }
-
-    /** Returns whether the newest revision is pending. Each call lists the folder of the revisions. */
-    public boolean hasPending() {
-        return RevisionHistory.revisionNames(revisionsFolder())
-                .max(Comparator.naturalOrder())
-                .filter(name -> RevisionHistory.isPending(revisionsFolder(), name))
-                .isPresent();
     }
 
     /** Returns the folder of the revisions. */

@@ -3,7 +3,7 @@ package io.aion.broker;
 import io.aion.broker.instances.Launchable;
 import io.aion.broker.named.Bridges;
 import io.aion.broker.named.OwnRabbit;
-import io.aion.broker.rabbit.BatchGates;
+import io.aion.broker.topology.BatchGates;
 import io.aion.broker.rabbit.RoutesInPlace;
 import io.aion.broker.runtime.LaunchResolver;
 import io.aion.broker.runtime.ResolvedLaunch;

@@ -62,13 +62,13 @@ class HomeWatchTest {
         AionHome home = new AionHome(folder);
         HomeWatch watch = new HomeWatch(home, () -> FILE, Optional.empty());
         // The second map gives the microservices whose routes are overdue, with the reason.
-        new RoutesFile(home).write(Map.of(), Map.of("press", "a queue still has a consumer"), "");
+        new RoutesFile(home).write(Map.of(), Map.of("press", "a queue still has a consumer"), "", Map.of(), false);
         assertThat(watch.troubles(BOARD))
                 .singleElement()
                 .asString()
                 .contains("no-routes", "press is waiting for its new routes", "a queue still has a consumer");
 
-        new RoutesFile(home).write(Map.of(), Map.of(), "");
+        new RoutesFile(home).write(Map.of(), Map.of(), "", Map.of(), false);
         assertThat(watch.troubles(BOARD)).isEmpty();
     }
 

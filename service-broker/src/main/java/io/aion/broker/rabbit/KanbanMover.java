@@ -6,6 +6,7 @@ import com.rabbitmq.client.DefaultConsumer;
 import com.rabbitmq.client.Delivery;
 import com.rabbitmq.client.Envelope;
 import com.rabbitmq.client.ShutdownSignalException;
+import io.aion.broker.topology.TopologyEffects.Change;
 import io.aion.messaging.connection.BrokerConnection;
 import io.aion.messaging.connection.QueueDepths;
 import io.aion.messaging.connection.QueueDepths.Depth;
@@ -140,17 +141,13 @@ public final class KanbanMover {
         return move(from, to, skipIfConsumed, () -> false);
     }
 
-    /** Reroutes new kanban around the queue that is being moved. */
-    interface Bypass {
-        /** Changes the routes and returns whether anything changed. */
-        boolean open() throws IOException, InterruptedException;
-    }
-
     /**
      * Moves the waiting kanban, and opens the bypass once the queue is nearly empty. Consumption continues meanwhile,
      * to minimize reordering.
+     *
+     * @param bypass reroutes new kanban around the queue
      */
-    MoveResult move(String from, MoveDestination to, boolean skipIfConsumed, Bypass bypass)
+    MoveResult move(String from, MoveDestination to, boolean skipIfConsumed, Change bypass)
             throws IOException, InterruptedException {
         Channel channel = openChannel();
         try {
@@ -186,7 +183,7 @@ public final class KanbanMover {
      *
      * @param initialDepth the number of ready messages at the start
      */
-    private MoveResult move(Channel channel, String from, MoveDestination to, int initialDepth, Bypass bypass)
+    private MoveResult move(Channel channel, String from, MoveDestination to, int initialDepth, Change bypass)
             throws IOException, InterruptedException {
         DeliveryBuffer buffer = new DeliveryBuffer();
         ConfirmedPublisher publisher = new ConfirmedPublisher(channel);
@@ -210,7 +207,7 @@ public final class KanbanMover {
                 // RabbitMQ's count excludes messages in transit to this consumer. Trust "empty" only once the expected
                 // number of messages has arrived, or on the last poll.
                 if (isEmpty && (messageCount >= initialDepth || emptyPolls == MAX_EMPTY_POLLS)) {
-                    if (isBypassOpen || !bypass.open()) {
+                    if (isBypassOpen || !bypass.apply()) {
                         return finish(consumer, consumerTag, to, publisher, kanbanCount);
                     }
                     isBypassOpen = true;
@@ -243,7 +240,7 @@ public final class KanbanMover {
                     && messageCount >= initialDepth
                     && buffer.isEmpty()
                     && QueueDepths.readWhileConsuming(channel, from).orElse(BATCH_SIZE) < BATCH_SIZE) {
-                if (!bypass.open()) {
+                if (!bypass.apply()) {
                     return finish(consumer, consumerTag, to, publisher, kanbanCount);
                 }
                 isBypassOpen = true;

@@ -1,7 +1,6 @@
 package io.aion.broker.rabbit;
 
 import io.aion.broker.topology.Ownership;
-import io.aion.broker.topology.Topology;
 import io.aion.catalog.Trait;
 import io.aion.routes.InstanceRoutes;
 import io.aion.services.ServicesFile;
@@ -16,10 +15,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -65,17 +62,6 @@ final class PayloadBacklog {
                 .anyMatch(service -> service.equals(Names.instanceOf(queue).service())
                         || Ownership.isNamedDeviceQueue(queue)
                         || queue.startsWith(prefix + Names.escape(service) + "."));
-    }
-
-    /** Returns the queues in which payloads pile up, unless their stalled receiver drops its oldest kanban. */
-    List<String> queuesToShorten(SpillObservation observed, Predicate<String> isStalled) {
-        return observed.loads().keySet().stream()
-                .filter(queue -> Ownership.hasReader(queue) && mayWaitIn(queue))
-                .filter(queue -> observed.load(queue).kanbanCount() > Topology.SHORT_QUEUE_LENGTH)
-                .filter(queue -> !(observed.dropsOldest(queue) && isStalled.test(queue)))
-                .map(observed.plan()::entryQueue)
-                .sorted()
-                .toList();
     }
 
     private void measure(ServicesFile file, long freeBytes) {

@@ -42,6 +42,10 @@ public final class RoutesInPlace {
     /** The fingerprints of the routes in RabbitMQ. Empty until this service broker has observed them. */
     private volatile Optional<Map<String, String>> observed = Optional.empty();
 
+    /** The detours of the last plan. Empty until this service broker has made one. */
+    private Optional<Map<String, String>> detours = Optional.empty();
+
+    private boolean awaitsPlan = true;
     private ServicesFile desired = ServicesFile.empty();
     private CutOver cutOver = CutOver.NONE;
     private volatile BooleanSupplier areRulesPaused = () -> true;
@@ -77,6 +81,7 @@ public final class RoutesInPlace {
         if (!fingerprints.equals(wanted) || !coupled.equals(CoupledChanges.NONE)) {
             cutOver = cutOver.afterEdit(coupled, clock.instant());
         }
+        awaitsPlan = true;
         desired = file;
         wanted = fingerprints;
     }
@@ -111,12 +116,15 @@ public final class RoutesInPlace {
      * Records the result of an observation, and returns whether anything has changed.
      *
      * @param unroutedSenders the microservices whose routes still differ from those in the file
+     * @param newDetours see {@link RoutesFile.State#detours}
      */
-    synchronized boolean record(ServicesFile file, Set<String> unroutedSenders) {
+    synchronized boolean record(ServicesFile file, Set<String> unroutedSenders, Map<String, String> newDetours) {
         Map<String, String> earlier = lastKnown().orElse(Map.of());
         Map<String, String> fingerprints = fingerprintsOf(file);
         unroutedSenders.forEach(name -> fingerprints.computeIfPresent(name, (_, _) -> earlier.get(name)));
-        boolean hasChanged = !observed.equals(Optional.of(fingerprints));
+        boolean hasChanged = awaitsPlan || !observed.equals(Optional.of(fingerprints)) || !detours.equals(Optional.of(newDetours));
+        awaitsPlan = !file.equals(desired);
+        detours = Optional.of(newDetours);
         observed = Optional.of(fingerprints);
         return hasChanged;
     }
@@ -144,8 +152,9 @@ public final class RoutesInPlace {
         // A rule stays on the previous file for as long as the record lacks its routes.
         Map<String, String> released = new HashMap<>(inPlace);
         released.keySet().removeAll(cutOver.waitingRules(clock.instant()));
+        Map<String, String> moves = detours.or(() -> store.read().map(RoutesFile.State::detours)).orElse(Map.of());
         try {
-            store.write(released, overdue, cutOver.pauseId());
+            store.write(released, overdue, cutOver.pauseId(), moves, awaitsPlan);
             warnings.warn(List.of());
         } catch (IOException e) {
             warnings.warn(List.of(
@@ -157,6 +166,7 @@ public final class RoutesInPlace {
     /** Forgets the observation, because another service broker may change the routes. */
     synchronized void standBy() {
         observed = Optional.empty();
+        detours = Optional.empty();
         waitingSince.clear();
         cutOver = CutOver.NONE;
     }

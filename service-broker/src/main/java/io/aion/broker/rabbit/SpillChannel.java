@@ -7,6 +7,7 @@ import com.rabbitmq.client.Delivery;
 import com.rabbitmq.client.Envelope;
 import com.rabbitmq.client.GetResponse;
 import io.aion.broker.rabbit.ConfirmedPublisher.Outcome;
+import io.aion.broker.topology.SpillPlan;
 import io.aion.broker.topology.SpillPlan.Spill;
 import io.aion.messaging.connection.QueueDepths;
 import java.io.IOException;
@@ -25,11 +26,6 @@ import java.util.concurrent.TimeoutException;
  * compressed batches. Unacknowledged messages are requeued in order when the channel closes. Not thread-safe.
  */
 final class SpillChannel {
-    /**
-     * The maximum number of kanban per pack. Receivers remember far more IDs, so they deduplicate a pack that is sent
-     * twice.
-     */
-    static final int MAX_KANBAN_PER_PACK = 256;
     /** How long to wait for a previous channel to requeue its pack. Only one channel at a time may serve a spill. */
     private static final Duration HANDOVER_WAIT = Duration.ofSeconds(1);
 
@@ -58,7 +54,7 @@ final class SpillChannel {
     /** Subscribes to the intake queue, and fails unless this channel is its only consumer. */
     void subscribe() throws IOException, InterruptedException {
         // Prefetch enough kanban for two packs.
-        channel.basicQos(2 * MAX_KANBAN_PER_PACK);
+        channel.basicQos(2 * SpillPlan.MAX_KANBAN_PER_PACK);
         if (channel.consumerCount(spill.intakeQueue()) == 0) {
             consumerTag = channel.basicConsume(
                     spill.intakeQueue(), false, (_, delivery) -> buffer.add(delivery), _ -> isCancelled = true);
@@ -92,7 +88,7 @@ final class SpillChannel {
 
     /** Returns whether enough kanban have been received to fill a pack. */
     boolean hasFullPack() {
-        return unacknowledged.size() >= MAX_KANBAN_PER_PACK || totalBytes(unacknowledged) >= packBytes;
+        return unacknowledged.size() >= SpillPlan.MAX_KANBAN_PER_PACK || totalBytes(unacknowledged) >= packBytes;
     }
 
     /** Returns whether all kanban that this channel has received from the intake queue have been acknowledged. */
@@ -104,7 +100,7 @@ final class SpillChannel {
     List<Delivery> oldestKanban() {
         int count = 0;
         for (long bytes = 0;
-                count < Math.min(MAX_KANBAN_PER_PACK, unacknowledged.size()) && bytes < packBytes;
+                count < Math.min(SpillPlan.MAX_KANBAN_PER_PACK, unacknowledged.size()) && bytes < packBytes;
                 count++) {
             bytes += unacknowledged.get(count).getBody().length;
         }

@@ -3,6 +3,10 @@ package io.aion.broker.rabbit;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Delivery;
 import com.rabbitmq.client.GetResponse;
+import io.aion.broker.topology.SpillControl;
+import io.aion.broker.topology.SpillObservation.Instructions;
+import io.aion.broker.topology.SpillObservation.SurplusPolicy;
+import io.aion.broker.topology.SpillPlan;
 import io.aion.broker.topology.SpillPlan.Spill;
 import io.aion.cache.Cache;
 import io.aion.cache.CacheSettings;
@@ -38,7 +42,7 @@ import org.springframework.amqp.rabbit.connection.ConnectionFactory;
  *
  * <p>Times in {@code long} fields are {@link System#nanoTime()} values.
  */
-final class SpillPump {
+final class SpillPump implements SpillControl.Pump {
     /** The size before compression at which a pack is full. A pump uses about four times as much heap. */
     private static final long MAX_PACK_BYTES = 512 << 10;
 
@@ -48,26 +52,6 @@ final class SpillPump {
     private static final Duration RECENT_WINDOW = Duration.ofSeconds(1);
 
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
-
-    /** What the pump does with kanban that the receiver can't take yet. */
-    enum SurplusPolicy {
-        /** Stores them in packs. */
-        PACK,
-        /** Packs them and drops the oldest pack. */
-        DROP_OLDEST,
-        /**
-         * Packs only as many kanban as it has forwarded from packs, so that the spill does not grow. The rest fill the
-         * intake queue, which then blocks the senders.
-         */
-        HOLD
-    }
-
-    /**
-     * The current instructions for the pump.
-     *
-     * @param target the queue to refill, or empty for none
-     */
-    record Instructions(String target, SurplusPolicy surplusPolicy) {}
 
     private final Spill spill;
     private final ConnectionFactory connectionFactory;
@@ -147,24 +131,18 @@ final class SpillPump {
                 / (System.nanoTime() - startNanos);
     }
 
-    /** Returns whether there are no packs and the pump has recently forwarded everything. */
-    boolean isEmpty() {
+    @Override
+    public boolean isEmpty() {
         return !mayHavePacks && System.nanoTime() - lastEmptyNanos < RECENT_WINDOW.toNanos();
     }
 
-    /**
-     * Returns whether there are no packs and the pump was recently less than one pack behind. This is a weaker test
-     * than {@link #isEmpty}, which may never be true with a continuous sender.
-     */
-    boolean isKeepingUp() {
+    @Override
+    public boolean isKeepingUp() {
         return isEmpty() || (!mayHavePacks && System.nanoTime() - lastCaughtUpNanos < RECENT_WINDOW.toNanos());
     }
 
-    /**
-     * Waits until all kanban routed to the intake before this call are in the receiver's queue. Returns {@code false}
-     * on timeout.
-     */
-    boolean awaitCaughtUp(Duration timeout) throws InterruptedException {
+    @Override
+    public boolean awaitCaughtUp(Duration timeout) throws InterruptedException {
         CountDownLatch done = new CountDownLatch(1);
         catchUpRequest = done;
         try {
@@ -263,7 +241,7 @@ final class SpillPump {
         }
         // Estimate how many kanban of this average size fill one pack. The + 1 avoids a division by zero.
         refillThreshold = Math.min(
-                SpillChannel.MAX_KANBAN_PER_PACK, packBytes * kanban.size() / (SpillChannel.totalBytes(kanban) + 1));
+                SpillPlan.MAX_KANBAN_PER_PACK, packBytes * kanban.size() / (SpillChannel.totalBytes(kanban) + 1));
         lastRefillNanos = System.nanoTime();
         warnings.warn(List.of());
         return true;

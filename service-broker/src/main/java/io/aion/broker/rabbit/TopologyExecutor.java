@@ -10,6 +10,7 @@ import io.aion.broker.topology.Policy;
 import io.aion.broker.topology.Queue;
 import io.aion.broker.topology.QueueKind;
 import io.aion.broker.topology.TopologyAction;
+import io.aion.broker.topology.TopologyEffects.TopologyResult;
 import io.aion.messaging.connection.QueueDepths;
 import io.aion.messaging.connection.QueueDepths.Depth;
 import java.io.IOException;
@@ -63,17 +64,6 @@ final class TopologyExecutor {
         this.mover = mover;
         this.encodedHost = ManagementApi.encodeSegment(virtualHost);
     }
-
-    /**
-     * The result of an execution.
-     *
-     * @param changeCount the number of actions that changed something
-     * @param faults the failed actions, with their reasons
-     * @param waitReasons the reasons why kanban could not be moved yet
-     * @param waitsBySender the reason for each microservice whose bindings wait for such a move
-     */
-    record TopologyResult(
-            int changeCount, List<String> faults, List<String> waitReasons, Map<String, String> waitsBySender) {}
 
     /**
      * Executes the actions.

@@ -4,7 +4,6 @@ import io.aion.broker.topology.Binding;
 import io.aion.broker.topology.Exchange;
 import io.aion.broker.topology.ObservedTopology;
 import io.aion.broker.topology.ObservedTopology.ObservedQueue;
-import io.aion.broker.topology.Ownership;
 import io.aion.broker.topology.Policy;
 import io.aion.broker.topology.Queue;
 import io.aion.broker.topology.QueueKind;
@@ -61,12 +60,6 @@ final class TopologyObserver {
                 readQueues(lastObservation.bindings()),
                 lastObservation.bindings(),
                 lastObservation.policies());
-    }
-
-    /** Returns whether a receiver's queue is half full, and so may soon need a spill (a disk buffer). */
-    boolean isAnyQueueHalfFull(long limitBytes) {
-        return loads.entrySet().stream()
-                .anyMatch(queue -> queue.getValue().isHalfFull(limitBytes) && Ownership.hasReader(queue.getKey()));
     }
 
     /**

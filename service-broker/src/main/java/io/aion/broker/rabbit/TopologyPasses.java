@@ -1,24 +1,26 @@
 package io.aion.broker.rabbit;
 
+import com.rabbitmq.client.Envelope;
 import io.aion.broker.topology.CutOver;
 import io.aion.broker.topology.HoldPlan;
-import io.aion.broker.topology.IdlePollSchedule;
 import io.aion.broker.topology.ObservedTopology;
 import io.aion.broker.topology.PlanDelays;
-import io.aion.broker.topology.QueueLoad;
-import io.aion.broker.topology.SpillPlan;
 import io.aion.broker.topology.Topology;
 import io.aion.broker.topology.TopologyAction;
 import io.aion.broker.topology.TopologyAction.Plan;
-import io.aion.broker.topology.TopologyPlan;
-import io.aion.fleet.desired.PendingFile;
+import io.aion.broker.topology.TopologyEffects;
+import io.aion.broker.topology.TopologyEffects.Change;
+import io.aion.broker.topology.TopologyEffects.TopologyResult;
+import io.aion.broker.topology.TopologyStep;
+import io.aion.broker.topology.TopologyStep.Input;
 import io.aion.messaging.BrokerAddress;
+import io.aion.messaging.message.PublishTarget;
 import io.aion.services.ServicesFile;
-import io.aion.services.change.MovedEdges;
 import io.aion.spring.ClusterMarker;
 import io.aion.spring.Notices;
 import io.aion.spring.RoutesFile;
 import io.aion.spring.StallGuard;
+import io.aion.spring.programs.UpgradeFiles;
 import io.aion.time.SteadyClock;
 import io.aion.topology.Names;
 import java.io.IOException;
@@ -26,7 +28,9 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -41,9 +45,10 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Runs the passes of the {@link TopologyReconciler}, and owns the connections and components that they use. A pass
- * observes, plans and executes in rounds until nothing changes. Only the topology thread runs passes.
+ * observes RabbitMQ and takes a {@link TopologyStep}, in rounds until nothing changes. This class performs the effects
+ * of each step. Only the topology thread runs passes.
  */
-final class TopologyPasses {
+final class TopologyPasses implements TopologyEffects {
 
     private static final Logger log = LoggerFactory.getLogger(TopologyReconciler.class);
     /** The maximum number of rounds in one reconciliation. */
@@ -54,9 +59,8 @@ final class TopologyPasses {
     final TopologyState state;
     final VirtualHostSetup virtualHost;
     final KanbanMover mover;
-    final BypassedBacklogs bypassedBacklogs;
+    final TopologyStep step;
     final SpillManager spills;
-    final BatchGates batchGates;
     final RoutesInPlace routes;
 
     private final TopologySettings settings;
@@ -68,12 +72,10 @@ final class TopologyPasses {
     private final CachingConnectionFactory connectionFactory;
     private final TopologyReporter reporter;
     private final BooleanSupplier isStopped;
-    private final SourceHold sourceHold;
     private final PayloadPolicies payloadPolicies;
     private final StallGuard storage = new StallGuard(StallGuard.READ_TIMEOUT);
-    private final IdlePollSchedule idleSchedule = new IdlePollSchedule();
-    private volatile Optional<PendingFile> pendingFile = Optional.empty();
-    private volatile BooleanSupplier rulesUpdated = () -> false;
+    private final UpgradeFiles upgradeFiles;
+    private final Map<String, DeduplicatingLogger> warningsByPurpose = new HashMap<>();
     private volatile Instant nextPlanDueAt = Instant.MAX;
     private volatile Runnable changeListener = () -> {};
     /** The leadership term of the last reconciliation, or -1 before the first. */
@@ -105,19 +107,13 @@ final class TopologyPasses {
         this.mover = new KanbanMover(connectionFactory, settings.requestTimeout(), settings.resyncInterval());
         this.executor =
                 new TopologyExecutor(new RabbitTemplate(connectionFactory), api, mover, hostAddress.virtualHost());
-        this.bypassedBacklogs = new BypassedBacklogs(new Notices(settings.home()));
-        this.sourceHold =
-                new SourceHold(executor, mover, bypassedBacklogs, steadyClock, settings.newQueuePause(), this::mayAct);
-        this.spills = new SpillManager(executor, mover, address, settings, steadyClock, clock, this::mayAct);
-        this.batchGates = new BatchGates(state, observer, executor, settings);
+        this.spills = new SpillManager(mover, address, settings, steadyClock, clock);
+        PlanDelays delays = new PlanDelays(settings.drainQuietPeriod(), settings.newQueuePause());
+        this.step = new TopologyStep(this, spills, steadyClock::now, delays, settings.limits().queueBytes());
+        this.upgradeFiles = new UpgradeFiles(settings.home().root());
         this.routes = new RoutesInPlace(new RoutesFile(settings.home()), steadyClock::now);
         this.payloadPolicies = new PayloadPolicies(settings.home().root());
         this.isStopped = isStopped;
-    }
-
-    void watchPendingFile(PendingFile file, BooleanSupplier rulesUpdated) {
-        this.rulesUpdated = rulesUpdated;
-        pendingFile = Optional.of(file);
     }
 
     void setChangeListener(Runnable listener) {
@@ -148,7 +144,7 @@ final class TopologyPasses {
         boolean isDueSooner = due.isBefore(now.plus(settings.resyncInterval()));
         return isDueSooner && due.isAfter(now)
                 ? Duration.between(now, due).plusMillis(1)
-                : idleSchedule.nextDelay(settings.resyncInterval());
+                : step.idleSchedule.nextDelay(settings.resyncInterval());
     }
 
     /**
@@ -158,7 +154,7 @@ final class TopologyPasses {
     boolean runPass() throws InterruptedException {
         // The result is not needed. On standby, this call checks whether the leader has put the pending file into
         // effect.
-        pendingFile.ifPresent(PendingFile::pendingEdges);
+        var _ = step.pendingEdges();
         Topology desired = state.desired();
         boolean runAgain = false;
         long currentTerm = leaderTerm.getAsLong();
@@ -175,10 +171,11 @@ final class TopologyPasses {
             routes.publish(state.status());
             virtualHost.prepare();
             JsonNode nodes = virtualHost.readNodes();
+            spills.setNodes(nodes);
             state.setCluster(virtualHost.isCluster());
             reporter.setAlarm(ServerAlarm.describe(nodes));
             if (desired != null) {
-                runAgain = reconcile(desired, nodes);
+                runAgain = reconcile(desired);
             }
         } catch (IOException | AmqpException e) {
             handleOutage(e);
@@ -195,101 +192,63 @@ final class TopologyPasses {
     private void standBy() {
         virtualHost.invalidate();
         observer.reset();
-        idleSchedule.recordPoll(false);
-        sourceHold.reset();
+        step.reset();
         spills.standBy();
-        batchGates.reset();
+        step.batchGates.reset();
         routes.standBy();
         connectionFactory.resetConnection();
         state.reset();
     }
 
-    private boolean mayAct() {
-        return !isStopped.getAsBoolean() && leaderTerm.getAsLong() == lastTerm;
-    }
-
-    /** Runs rounds of observing, planning and executing, and returns whether work may remain. */
-    private boolean reconcile(Topology desired, JsonNode nodes) throws IOException, InterruptedException {
-        for (int round = 0; round < MAX_ROUNDS && desired == state.desired() && mayAct(); round++) {
+    /** Runs rounds of observing and deciding, and returns whether work may remain. */
+    private boolean reconcile(Topology desired) throws IOException, InterruptedException {
+        // The file is empty for the baseline. It is also empty after an edit, but then no round runs.
+        Optional<ServicesFile> file = state.fileOf(desired);
+        for (int round = 0; round < MAX_ROUNDS && isDesired(desired) && mayAct(); round++) {
             // While idle, most rounds read only the queues. If that reveals work, run again with a full observation.
-            boolean isPartial = idleSchedule.canSkipRoutes() && state.status().inPlace();
+            boolean isPartial = step.idleSchedule.canSkipRoutes() && state.status().inPlace();
             ObservedTopology observed = isPartial ? observer.observeQueues() : observer.observe();
-            if (executor.deleteLeaderlessQueues(observed)
-                    || batchGates.reconcile(desired, observed, steadyClock.now(), () -> !isPartial && mayAct())) {
-                idleSchedule.recordPoll(false);
+            if (executor.deleteLeaderlessQueues(observed)) {
+                step.idleSchedule.recordPoll(false);
                 continue;
             }
-            // Holds and spills reroute kanban temporarily. Adjust the inputs of the plan, so that the plan does not
-            // undo those routes.
-            HoldPlan holdPlan = new HoldPlan(observed);
-            SpillPlan spillPlan =
-                    new SpillPlan(desired, observed, steadyClock.now().minus(settings.newQueuePause()));
-            Plan fullPlan = TopologyPlan.plan(
-                    spillPlan.adjustedTopology().withShortQueues(spills.shortQueues()),
-                    holdPlan.observedWithoutHold(desired),
-                    steadyClock.now(),
-                    new PlanDelays(settings.drainQuietPeriod(), settings.newQueuePause()));
-            // Delete nothing until a services.yml is known.
-            Plan plan = state.isBaseline(desired) ? fullPlan.withoutRemovals() : fullPlan;
-            boolean isIdle = plan.isEmpty() && spillPlan.spills().isEmpty() && isQuiet(observed);
-            idleSchedule.recordPoll(isIdle);
-            if (isPartial && !isIdle) {
-                virtualHost.invalidateIfReplaced(observed);
-                return true;
-            }
-            // Record the new queues in the state before declaring them, so that no instance is started for them too
-            // early.
-            state.setNewQueues(plan.newQueues());
-            CutOver cutOver =
-                    state.fileOf(desired).map(file -> recordRoutes(file, plan)).orElseGet(routes::cutOver);
-            nextPlanDueAt = Collections.min(List.of(plan.replanAt().orElse(Instant.MAX), cutOver.releaseAt()));
-            if (cutOver.phase() == CutOver.Phase.PAUSING) {
-                Thread.sleep(PAUSE_POLL_INTERVAL);
-                continue;
-            }
-            List<TopologyAction> actions = cutOver.dueActions(plan);
-            TopologyExecutor.TopologyResult result = executor.execute(actions, this::mayAct);
-            if (!mayAct()) {
-                return false;
-            }
-            state.markDeclared(desired);
-            routes.setWaitReasons(result.waitsBySender());
-            if (result.changeCount() > 0) {
-                log.info("topology: {} changes: {}", result.changeCount(), PlanSummary.of(actions));
-            }
-            boolean runAgain = moveEdges(holdPlan, plan, desired);
-            if (state.fileOf(desired).orElse(null) instanceof ServicesFile file) {
-                SpillObservation snapshot = SpillObservation.of(
-                        spillPlan,
-                        file,
-                        observer.loads(),
-                        nodes,
-                        settings.home().root().toFile());
-                runAgain |= spills.reconcile(snapshot, result.changeCount() == 0 && !runAgain && !plan.changesRoutes());
-            }
-            // Notify the listener after any change. The listener then checks the queues, and so finds kanban that
-            // arrived before the activation hint of their queue was bound.
-            if (reporter.recordPass(
-                            plan.withPendingChanges(sourceHold.describePending()),
-                            result,
-                            observed,
-                            desired,
-                            spills.report().spills())
-                    || result.changeCount() > 0) {
-                changeListener.run();
-            }
-            // Stop if nothing changed. Also stop after a queue with a consumer was deleted, and leave the rest to the
-            // next resync: RabbitMQ 3.10 does not notify the consumer if its queue is recreated immediately.
-            if ((result.changeCount() == 0 && !runAgain) || plan.replacesConsumedQueue()) {
-                return false;
+            switch (step.run(new Input(file, desired, observed, observer.loads(), isPartial, reporter.hasAlarm()))) {
+                case REPEAT -> {}
+                case AWAIT_RULES -> Thread.sleep(PAUSE_POLL_INTERVAL);
+                case OBSERVE_ALL -> {
+                    virtualHost.invalidateIfReplaced(observed);
+                    return true;
+                }
+                case END -> {
+                    return false;
+                }
             }
         }
         return true;
     }
 
+    @Override
+    public boolean mayAct() {
+        return !isStopped.getAsBoolean() && leaderTerm.getAsLong() == lastTerm;
+    }
+
+    @Override
+    public boolean isDesired(Topology topology) {
+        return topology == state.desired();
+    }
+
+    @Override
+    public CutOver announce(Topology desired, Plan plan, Map<String, String> detours) {
+        // Record the new queues in the state before declaring them, so that no instance is started for them too early.
+        state.setNewQueues(plan.newQueues());
+        CutOver cutOver = state.fileOf(desired).map(file -> recordRoutes(file, plan, detours)).orElseGet(routes::cutOver);
+        nextPlanDueAt = Collections.min(List.of(plan.replanAt().orElse(Instant.MAX), cutOver.releaseAt()));
+        return cutOver;
+    }
+
     /** Tells programs and rules which routes RabbitMQ has, and whether the rules must pause. */
-    private CutOver recordRoutes(ServicesFile file, Plan plan) {
-        boolean haveRoutesChanged = routes.record(file, plan.unroutedSenders());
+    private CutOver recordRoutes(ServicesFile file, Plan plan, Map<String, String> detours) {
+        boolean haveRoutesChanged = routes.record(file, plan.unroutedSenders(), detours);
         storage.run(() -> payloadPolicies.write(file, service -> routes.has(file, service)));
         CutOver before = routes.cutOver();
         CutOver cutOver = routes.advanceCutOver(file, !plan.newQueues().isEmpty());
@@ -300,49 +259,67 @@ final class TopologyPasses {
         return cutOver;
     }
 
-    /**
-     * Returns whether nothing needs close watching: no resource alarm, no filling queue, and no route change in
-     * progress.
-     */
-    private boolean isQuiet(ObservedTopology observed) {
-        return !reporter.hasAlarm()
-                && !observer.isAnyQueueHalfFull(settings.limits().queueBytes())
-                && !observed.queues().containsKey(Names.HOLD_QUEUE)
-                && pendingFile.flatMap(PendingFile::pendingEdges).isEmpty();
+    @Override
+    public TopologyResult executePlan(Topology desired, List<TopologyAction> actions) throws IOException, InterruptedException {
+        TopologyResult result = executeAndLog("topology", actions, this::mayAct);
+        if (mayAct()) {
+            state.markDeclared(desired);
+            routes.setWaitReasons(result.waitsBySender());
+        }
+        return result;
     }
 
-    /** Advances a pending edge move and returns whether to run again immediately. */
-    private boolean moveEdges(HoldPlan holdPlan, Plan topologyPlan, Topology desired)
+    @Override
+    public TopologyResult execute(String purpose, List<TopologyAction> actions, BooleanSupplier mayAct)
             throws IOException, InterruptedException {
-        // Find the senders that a full queue may be rejecting. The counts are seconds old, so a half-full queue may be
-        // full by now.
-        Set<MovedEdges.Rejection> rejections = sourceHold.trackRejections(holdPlan.rejections(queue -> observer.loads()
-                .getOrDefault(queue, QueueLoad.NONE)
-                .isHalfFull(settings.limits().queueBytes())));
-        pendingFile.ifPresent(
-                pending -> pending.updateQueueState(rejections, bypassedBacklogs.blockingBacklogs(holdPlan)));
-        Optional<MovedEdges> movedEdges = pendingFile.flatMap(PendingFile::pendingEdges);
-        Optional<ServicesFile> file = state.fileOf(desired);
-        if (file.isEmpty()) {
-            return false;
+        TopologyResult result = executeAndLog(purpose, actions, mayAct);
+        warningsByPurpose
+                .computeIfAbsent(purpose, _ -> new DeduplicatingLogger(TopologyReconciler.class, purpose))
+                .warn(result.faults());
+        return result;
+    }
+
+    private TopologyResult executeAndLog(String purpose, List<TopologyAction> actions, BooleanSupplier mayAct)
+            throws IOException, InterruptedException {
+        TopologyResult result = executor.execute(actions, mayAct);
+        if (result.changeCount() > 0) {
+            log.info("{}: {} changes: {}", purpose, result.changeCount(), PlanSummary.of(actions));
         }
-        if (reporter.hasAlarm()) {
-            sourceHold.restartWait();
-            return false;
+        return result;
+    }
+
+    @Override
+    public TopologyResult releaseHeld(ServicesFile file, Change bypass) throws IOException, InterruptedException {
+        KanbanMover.MoveDestination to = new CurrentRoutes(Names.UNROUTED, "", file, () -> mayAct() && reporter.refreshAlarm());
+        KanbanMover.MoveResult moved = mover.move(Names.HOLD_QUEUE, to, false, bypass);
+        List<String> reasons = moved.incompleteReason().isEmpty() ? List.of() : List.of(moved.incompleteReason());
+        return new TopologyResult(moved.count(), List.of(), reasons, Map.of());
+    }
+
+    @Override
+    public Set<String> batchCapableQueues() throws IOException, InterruptedException {
+        return observer.batchCapableQueues();
+    }
+
+    @Override
+    public boolean allowsBatchesFrom(String exchange) {
+        return !observer.hasBindingWithArguments(exchange) && upgradeFiles.canAllFallbacksRead("batches");
+    }
+
+    @Override
+    public void alertRerouted(String service, String text) {
+        log.warn("AION applies services.yml without waiting for {}. {}", service, text);
+        new Notices(settings.home()).write("rerouted." + service, text);
+    }
+
+    @Override
+    public void report(Input input, Plan plan, TopologyResult result) {
+        // Notify the listener after any change. The listener then checks the queues, and so finds kanban that arrived
+        // before the activation hint of their queue was bound.
+        if (reporter.recordPass(plan, result, input.observed(), input.desired(), spills.report().spills())
+                || result.changeCount() > 0) {
+            changeListener.run();
         }
-        if (movedEdges.isEmpty() || sourceHold.mustRelease(holdPlan, movedEdges.get())) {
-            return sourceHold.release(
-                    holdPlan,
-                    topologyPlan.changesRoutes(),
-                    rulesUpdated,
-                    () -> mayAct() && reporter.refreshAlarm(),
-                    file.get());
-        }
-        if (sourceHold.drain(holdPlan, movedEdges.get(), file.get())) {
-            bypassedBacklogs.deadLetterBacklogs(movedEdges.get().bypassed().keySet());
-            pendingFile.orElseThrow().activateAfterDrain(movedEdges.get());
-        }
-        return false;
     }
 
     private void handleOutage(Exception e) {
@@ -351,9 +328,26 @@ final class TopologyPasses {
         }
         // If only the management API is down, kanban keep flowing.
         reporter.recordOutage(e, RabbitConnections.isReachable(connectionFactory));
-        idleSchedule.recordPoll(false);
-        sourceHold.reset();
+        step.reset();
         virtualHost.invalidate();
         observer.reset();
+    }
+
+    /** Sends each held kanban along the current routes of its source. */
+    private record CurrentRoutes(String exchange, String routingKey, ServicesFile file, BooleanSupplier isBlocked) implements KanbanMover.MoveDestination {
+
+        /**
+         * Keeps waiting while RabbitMQ blocks publishers. If the move gave up, its retry might take a newer route, and
+         * the kanban would get a different ID.
+         */
+        @Override
+        public boolean shouldKeepWaiting() {
+            return isBlocked.getAsBoolean();
+        }
+
+        @Override
+        public Optional<PublishTarget> target(Envelope envelope) {
+            return HoldPlan.releaseTarget(file, envelope.getExchange(), envelope.getRoutingKey());
+        }
     }
 }

@@ -1,5 +1,7 @@
 package io.aion.broker.rabbit;
 
+import io.aion.broker.topology.BatchGates;
+import io.aion.broker.topology.BypassedBacklogs;
 import io.aion.fleet.desired.PendingFile;
 import io.aion.messaging.BrokerAddress;
 import io.aion.services.ServicesFile;
@@ -27,7 +29,7 @@ import java.util.function.LongSupplier;
  * <p>The same thread manages the spills, which are disk buffers for stalled receivers.
  *
  * <p>The thread also moves edges. An edge is a route between two microservices. A file that moves an edge is pending
- * until the old route has drained. Meanwhile, {@link SourceHold} holds back new kanban.
+ * until the old route has drained. Meanwhile, {@code SourceHold} holds back new kanban.
  */
 public final class TopologyReconciler implements AutoCloseable {
 
@@ -69,7 +71,7 @@ public final class TopologyReconciler implements AutoCloseable {
      * @param rulesUpdated tests whether the rules (microservices that run inside AION) have adopted the current file
      */
     public void watchPendingFile(PendingFile file, BooleanSupplier rulesUpdated) {
-        passes.watchPendingFile(file, rulesUpdated);
+        passes.step.watchPendingFile(file, rulesUpdated);
     }
 
     /**
@@ -98,7 +100,7 @@ public final class TopologyReconciler implements AutoCloseable {
 
     /** Returns the component that opens and closes the routes for batches of kanban. */
     public BatchGates batchGates() {
-        return passes.batchGates;
+        return passes.step.batchGates;
     }
 
     /** Returns the outgoing routes that RabbitMQ has for each microservice. */
@@ -108,7 +110,7 @@ public final class TopologyReconciler implements AutoCloseable {
 
     /** Returns the component that handles the backlogs that a route change can't wait for. */
     public BypassedBacklogs bypassedBacklogs() {
-        return passes.bypassedBacklogs;
+        return passes.step.bypassedBacklogs;
     }
 
     /** Triggers a reconciliation, as after a change of leadership. Does not block. */

@@ -3,6 +3,7 @@ package io.aion.broker.rabbit;
 import io.aion.broker.topology.ObservedTopology;
 import io.aion.broker.topology.Topology;
 import io.aion.broker.topology.TopologyAction.Plan;
+import io.aion.broker.topology.TopologyEffects.TopologyResult;
 import io.aion.messaging.connection.BrokerConnection;
 import io.aion.spring.SpillFile;
 import java.io.IOException;
@@ -87,7 +88,7 @@ final class TopologyReporter {
      */
     boolean recordPass(
             Plan plan,
-            TopologyExecutor.TopologyResult result,
+            TopologyResult result,
             ObservedTopology observed,
             Topology desired,
             List<SpillFile.Spill> spills) {

@@ -21,8 +21,6 @@ final class TopologyState {
     private @Nullable ServicesFile file;
     private Set<Instance> runningInstances = Set.of();
     private boolean isCluster;
-    /** The topology that AION needs regardless of services.yml. */
-    private final Topology baseline;
 
     private volatile @Nullable Topology desired;
     private volatile TopologyStatus status = TopologyStatus.UNKNOWN;
@@ -34,22 +32,13 @@ final class TopologyState {
 
     TopologyState(TopologySettings settings) {
         this.settings = settings;
-        this.baseline = TopologyCompiler.compile(ServicesFile.empty(), settings.limits());
     }
 
-    /** Sets the baseline as the desired topology, unless a file is already known. */
+    /** Sets the baseline, which AION needs regardless of services.yml, as the desired topology, unless a file is known. */
     synchronized void setBaselineDesired() {
         if (file == null) {
-            desired = baseline;
+            desired = TopologyCompiler.compile(ServicesFile.empty(), settings.limits());
         }
-    }
-
-    /**
-     * Returns whether this is the baseline. While the baseline is desired, no other object may be deleted, because the
-     * file that has not been loaded yet may need it.
-     */
-    boolean isBaseline(Topology topology) {
-        return topology == baseline;
     }
 
     synchronized void setDesired(ServicesFile file) {

@@ -109,12 +109,11 @@ final class BindingPlan {
                         obsolete.stream().filter(binding -> !desired.bindings().contains(afterMove(binding))))
                 .filter(binding -> !binding.destination().startsWith(Names.ACTIVATE_PREFIX))
                 .flatMap(binding -> Ownership.publisherOf(binding.source()).stream());
-        // A program that replaces a rule has all its bindings, but no bridge queue yet.
-        Stream<String> lackingBridges = desired.queues().keySet().stream()
-                .filter(queue ->
-                        queue.startsWith(Names.TO_PREFIX) && !observed.queues().containsKey(queue))
-                .map(queue -> Ownership.instanceRefOf(queue).orElseThrow().service());
-        return Stream.concat(lackingBindings, lackingBridges).collect(Collectors.toUnmodifiableSet());
+        // An instance needs its own queues too. A program that replaces a rule has all its bindings, but no bridge.
+        Stream<String> lackingQueues = desired.queues().keySet().stream()
+                .filter(queue -> !observed.queues().containsKey(queue))
+                .flatMap(queue -> Ownership.instanceRefOf(queue).map(Ownership.InstanceRef::service).stream());
+        return Stream.concat(lackingBindings, lackingQueues).collect(Collectors.toUnmodifiableSet());
     }
 
     private Binding afterMove(Binding binding) {

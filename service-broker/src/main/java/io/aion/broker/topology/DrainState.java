@@ -69,10 +69,6 @@ record DrainState(
                 .map(ObservedQueue::queue)
                 .filter(queue -> !desired.queues().containsKey(queue.name()) && Ownership.owns(queue))
                 .map(Queue::name)
-                // A rule keeps a bridge queue that exists, because the program that it replaces may still send to it.
-                .filter(name -> !name.startsWith(Names.TO_PREFIX)
-                        || !desiredInstances.contains(
-                                Ownership.instanceRefOf(name).orElseThrow()))
                 .collect(Collectors.toCollection(TreeSet::new));
         // A removed instance is active, and may still send, while one of its queues is not quiet.
         Set<InstanceRef> removedInstances = new HashSet<>();

@@ -4,14 +4,19 @@ import io.aion.broker.topology.ObservedTopology.ObservedQueue;
 import io.aion.broker.topology.TopologyAction.Bind;
 import io.aion.broker.topology.TopologyAction.Switch;
 import io.aion.broker.topology.TopologyAction.Unbind;
+import io.aion.messaging.message.PublishTarget;
+import io.aion.routes.InstanceRoutes;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
 import io.aion.services.change.MovedEdges.Rejection;
+import io.aion.topology.InstanceNumbers;
 import io.aion.topology.Names;
+import io.aion.topology.OutputRoutingKey;
 import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -182,6 +187,26 @@ public final class HoldPlan {
                         atFullQueues,
                         gatedSources.stream().filter(_ -> hasHoldQueue()).map(source -> new Rejection(source, "")))
                 .collect(Collectors.toSet());
+    }
+
+    /**
+     * Returns where a held kanban goes: along the current routes of its source, which may have been renamed or scaled.
+     * If the source is gone, the kanban goes to {@code unrouted}. A kanban that ends its flow goes nowhere, because the
+     * log already has it.
+     *
+     * @param exchange the exchange to which the source published, as in {@code after.camera}
+     */
+    public static Optional<PublishTarget> releaseTarget(ServicesFile file, String exchange, String routingKey) {
+        String name = Names.unescape(exchange.substring(exchange.indexOf('.') + 1));
+        Microservice source = file.microservice(name).orElse(file.servicesByFormerName().get(name));
+        OutputRoutingKey key = OutputRoutingKey.parse(routingKey).orElse(null);
+        if (source == null || key == null) {
+            return Optional.of(new PublishTarget(Names.UNROUTED, routingKey));
+        }
+        String newKey = Names.afterKey(key.connectionKey(), InstanceNumbers.sameOrWrapped(key.number(), source.scale()));
+        return InstanceRoutes.of(file).endsFlow(source.name(), key.connectionKey())
+                ? Optional.empty()
+                : Optional.of(new PublishTarget(Names.routeExchange(source.name()), newKey));
     }
 
     private boolean exists(Binding binding) {

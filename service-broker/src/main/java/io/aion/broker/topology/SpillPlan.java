@@ -27,6 +27,11 @@ import java.util.Set;
  */
 public final class SpillPlan {
     /**
+     * The maximum number of kanban per pack. Receivers remember far more IDs, so they deduplicate a pack that is sent
+     * twice.
+     */
+    public static final int MAX_KANBAN_PER_PACK = 256;
+    /**
      * The policy for the queues of packs. It raises the delivery limit, because by default RabbitMQ 4 drops a message
      * at its 21st delivery. It has no size limit, because the service broker enforces one.
      */

@@ -1,5 +1,7 @@
 package io.aion.broker.topology;
 
+import io.aion.broker.topology.ObservedTopology.ObservedQueue;
+import io.aion.topology.Names;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -52,6 +54,24 @@ public record Topology(
             }
         }
         return new Topology(exchanges, queues, bindings, all, successors, ruleQueues);
+    }
+
+    /**
+     * Returns this topology with the bridge queues that its rules already have, and their policies. A rule needs no
+     * bridge, but the program that it replaces may still send to one.
+     */
+    Topology withExistingBridges(ObservedTopology observed) {
+        Map<String, Queue> allQueues = new LinkedHashMap<>(queues);
+        Map<String, Policy> allPolicies = new LinkedHashMap<>(policies);
+        for (String queue : ruleQueues) {
+            Names.Instance rule = Names.instanceOf(queue);
+            String bridge = Names.toQueue(rule.service(), rule.number());
+            if (observed.queues().get(bridge) instanceof ObservedQueue existing && Ownership.owns(existing.queue())) {
+                allQueues.put(bridge, existing.queue());
+                allPolicies.compute(Policy.PREFIX + bridge, (name, _) -> observed.policies().get(name));
+            }
+        }
+        return new Topology(exchanges, allQueues, bindings, allPolicies, successors, ruleQueues);
     }
 
     /** Returns the destination queues of the given bindings. */

@@ -42,7 +42,7 @@ public final class TopologyPlan {
     private final Set<String> foreignQueues = new HashSet<>();
 
     private TopologyPlan(Topology finalTopology, ObservedTopology observed, Instant now, PlanDelays delays) {
-        this.migration = QueueMigration.of(finalTopology, observed);
+        this.migration = QueueMigration.of(finalTopology.withExistingBridges(observed), observed);
         this.desired = migration.topology();
         this.observed = observed;
         this.drainState = DrainState.of(desired, observed, now, delays.drainQuietPeriod(), migration.replacedQueues());
@@ -237,10 +237,7 @@ public final class TopologyPlan {
     private boolean matchesLeftoverQueue(Policy policy) {
         try {
             Pattern pattern = Pattern.compile(policy.pattern());
-            Stream<String> bridges =
-                    observed.queues().keySet().stream().filter(name -> name.startsWith(Names.TO_PREFIX));
-            return Stream.concat(drainState.drainingQueues().stream(), bridges)
-                    .anyMatch(name -> pattern.matcher(name).find());
+            return drainState.drainingQueues().stream().anyMatch(name -> pattern.matcher(name).find());
         } catch (PatternSyntaxException e) {
             return true; // AION did not write this pattern, so keep the policy
         }

@@ -37,12 +37,12 @@ class RoutesInPlaceTest {
     void keepsThePreviousRoutesAcrossARestartAndReportsAWaitAfterThirtySeconds() {
         RoutesFile store = new RoutesFile(new AionHome(home));
         RoutesInPlace beforeRestart = new RoutesInPlace(store, () -> now);
-        beforeRestart.record(OLD, Set.of());
+        beforeRestart.record(OLD, Set.of(), Map.of());
         beforeRestart.publish(TopologyStatus.UNKNOWN);
 
         RoutesInPlace routes = new RoutesInPlace(store, () -> now);
         routes.setDesired(NEW);
-        routes.record(NEW, Set.of("a"));
+        routes.record(NEW, Set.of("a"), Map.of());
         routes.publish(TopologyStatus.UNKNOWN);
         assertThat(routes.has(OLD, A_WITHOUT_ROUTES)).isTrue();
         assertThat(routes.has(NEW, A_SENDING_TO_B)).isFalse();
@@ -59,7 +59,7 @@ class RoutesInPlaceTest {
         assertThat(store.read().orElseThrow().overdue()).containsOnlyKeys("a");
         assertThat(store.read().orElseThrow().overdue().get("a")).endsWith("connection refused");
 
-        routes.record(NEW, Set.of());
+        routes.record(NEW, Set.of(), Map.of());
         routes.publish(TopologyStatus.UNKNOWN);
         assertThat(routes.has(NEW, A_SENDING_TO_B)).isTrue();
         assertThat(store.read().orElseThrow().overdue()).isEmpty();

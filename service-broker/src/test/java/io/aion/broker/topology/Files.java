@@ -4,6 +4,7 @@ import io.aion.services.Device;
 import io.aion.services.Microservice;
 import io.aion.services.Microservice.Next;
 import io.aion.services.Microservice.Pattern;
+import io.aion.services.ReadyMade;
 import io.aion.services.ServicesFile;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -102,15 +103,20 @@ public final class Files {
 
     /** Returns a copy of the service with {@code renamedFrom}. */
     public static Microservice renamed(Microservice service, String from) {
-        return changed(service, service.fast(), from);
+        return changed(service, service.fast(), from, service.readyMade());
     }
 
     /** Returns a copy of the service with {@code fast: yes}. */
     public static Microservice fast(Microservice service) {
-        return changed(service, true, service.renamedFrom());
+        return changed(service, true, service.renamedFrom(), service.readyMade());
     }
 
-    private static Microservice changed(Microservice service, boolean fast, String from) {
+    /** Returns a copy of the service that is the same built-in microservice as the template. */
+    static Microservice builtIn(Microservice service, Microservice template) {
+        return changed(service, service.fast(), service.renamedFrom(), template.readyMade());
+    }
+
+    private static Microservice changed(Microservice service, boolean fast, String from, Optional<ReadyMade> readyMade) {
         return new Microservice(
                 service.name(),
                 service.command(),
@@ -147,7 +153,7 @@ public final class Files {
                 from,
                 service.dropsOldest(),
                 service.personalData(),
-                service.readyMade(),
+                readyMade,
                 service.line());
     }
 

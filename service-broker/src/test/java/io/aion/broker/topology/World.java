@@ -20,7 +20,7 @@ import java.util.function.Consumer;
  * Models one virtual host. It executes the actions of a plan, and fails an assertion on any unsafe action. It routes
  * kanban as RabbitMQ does, including alternate exchanges.
  */
-final class World {
+class World {
 
     private static final String NEXT = ".next";
 
@@ -91,7 +91,8 @@ final class World {
         }
     }
 
-    private boolean move(Move move) {
+    /** Moves the kanban of a queue, and returns whether the move has ended. */
+    boolean move(Move move) {
         assertThat(queues).containsKeys(move.from(), move.to());
         if (consumers.getOrDefault(move.from(), 0) > 0) {
             return move.leaveToReader();
@@ -218,9 +219,18 @@ final class World {
         }
     }
 
-    /** Returns the queues that a kanban reaches from the given exchange. */
+    /** Returns the queues that a kanban reaches. A second queue counts as the first one while that is being replaced. */
     Set<String> reach(String exchange, String key) {
         Set<String> reached = new HashSet<>();
+        for (String queue : boundQueues(exchange, key)) {
+            reached.add(queue.endsWith(NEXT) ? queue.substring(0, queue.length() - NEXT.length()) : queue);
+        }
+        return reached;
+    }
+
+    /** Returns the queues in which RabbitMQ puts a kanban. */
+    Set<String> boundQueues(String exchange, String key) {
+        Set<String> reached = new LinkedHashSet<>();
         route(exchange, key, reached, new HashSet<>());
         return reached;
     }
@@ -241,9 +251,7 @@ final class World {
         }
         for (Binding binding : matching) {
             if (binding.toQueue()) {
-                // A second queue counts as the first one while that is being replaced.
-                String queue = binding.destination();
-                reached.add(queue.endsWith(NEXT) ? queue.substring(0, queue.length() - NEXT.length()) : queue);
+                reached.add(binding.destination());
             } else {
                 route(binding.destination(), key, reached, visited);
             }

@@ -4,6 +4,7 @@ import io.aion.catalog.Trait;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
 import io.aion.spring.RevisionHistory;
+import io.aion.spring.RoutesFile;
 import io.aion.spring.SpillFile;
 import io.aion.status.rules.group.QueueProber;
 import io.aion.status.rules.group.RuleTrouble;
@@ -30,21 +31,17 @@ import java.util.stream.Stream;
  * Watches the queues in which kanban are left over after a change of services.yml. Confined to the thread of
  * {@link RuleHost}, except where noted.
  *
- * <p>{@link Leftovers} lists two kinds of queue. The first is the queue of a removed rule. A rule is a built-in
+ * <p>There are two kinds. The first is the queue of a removed rule ({@link Leftovers}). A rule is a built-in
  * microservice that runs in this process. A removed rule is <em>leaving</em>: it keeps running until it has drained its
  * queue.
  *
- * <p>The second is a <em>detour</em>, a queue whose kanban the service broker moves to their receiver. Renaming a
- * microservice or changing its queue type causes a detour. The queue {@link Names#HOLD_QUEUE} is a detour too. The
- * service broker holds new kanban there while it changes a route.
+ * <p>The second is a <em>detour</em>, a queue whose kanban the service broker moves to their receiver. The service broker
+ * lists its detours in the {@link RoutesFile}.
  */
 final class LeftoverWatch {
 
-    /**
-     * How long to wait for a detour to appear. The service broker creates it after the change, and may be restarted in
-     * between.
-     */
-    private static final Duration DETOUR_CREATE_TIMEOUT = Duration.ofMinutes(1);
+    /** How long timers wait for the detours of a new file. Alarms must continue even if the service broker is down. */
+    private static final Duration PLAN_TIMEOUT = Duration.ofSeconds(10);
 
     /**
      * How long to wait for RabbitMQ at startup, to find the removed rules that still have a queue. Such a rule should
@@ -57,6 +54,7 @@ final class LeftoverWatch {
 
     private final Leftovers leftovers = new Leftovers();
     private final RevisionHistory history;
+    private final RoutesFile routesFile;
     private final Supplier<QueueProber> queueProber;
 
     /**
@@ -65,15 +63,13 @@ final class LeftoverWatch {
      */
     private final Set<Instance> drainedInstances = new HashSet<>();
 
-    /** The {@link System#nanoTime()} deadline of each detour that has not appeared yet. */
-    private final Map<String, Long> detourDeadlines = new HashMap<>();
-
     /** The {@link System#nanoTime()} since which each detour has been non-empty. */
     private final Map<String, Long> nonEmptySinceNanos = new ConcurrentHashMap<>();
 
     // Both map the name of a queue to the microservice that will receive its kanban.
     private volatile Map<String, String> detours = Map.of();
     private volatile Map<String, String> spillQueues = Map.of();
+    private volatile long planDeadlineNanos = System.nanoTime();
     private boolean hasAppliedFile;
 
     /**
@@ -84,6 +80,7 @@ final class LeftoverWatch {
     LeftoverWatch(Path revisionsDir, Supplier<QueueProber> queueProber) {
         // Rules are built-in microservices, so only a revision of services.yml with the key readyMade can contain any.
         history = new RevisionHistory(revisionsDir, Pattern.compile("readyMade"));
+        routesFile = new RoutesFile(revisionsDir);
         this.queueProber = queueProber;
     }
 
@@ -99,28 +96,28 @@ final class LeftoverWatch {
             onRevision.accept(leftovers.file());
         });
         drainedInstances.retainAll(leftovers.removedRules().keySet());
-        // After a change, the new detours may not exist yet, so wait for them to appear. For the hold queue,
-        // expectHold() does that. At startup, check instead which removed rules still have a queue.
-        if (hasAppliedFile) {
-            leftovers.detours().keySet().stream()
-                    .filter(queue -> !detours.containsKey(queue) && !queue.equals(Names.HOLD_QUEUE))
-                    .forEach(queue -> detourDeadlines.put(queue, System.nanoTime() + DETOUR_CREATE_TIMEOUT.toNanos()));
-        } else if (!leftovers.removedRules().isEmpty()) {
+        planDeadlineNanos = System.nanoTime() + PLAN_TIMEOUT.toNanos();
+        // At startup, check which removed rules still have a queue.
+        if (!hasAppliedFile && !leftovers.removedRules().isEmpty()) {
             queueProber.get().awaitChannel(CONNECT_TIMEOUT);
             // No rule is running yet, so none counts as idle.
             poll(_ -> false);
         }
-        detours = leftovers.detours();
         hasAppliedFile = true;
     }
 
-    /**
-     * Records that a newer revision of {@code services.yml} is pending. The service broker is then holding new kanban,
-     * or soon will.
-     */
-    void expectHold() {
-        leftovers.expectHold();
-        detourDeadlines.put(Names.HOLD_QUEUE, System.nanoTime() + DETOUR_CREATE_TIMEOUT.toNanos());
+    /** Reads the detours that the service broker has published. Call this before a rule adopts a new file. */
+    void readDetours() {
+        Optional<RoutesFile.State> state = routesFile.read();
+        detours = state.map(RoutesFile.State::detours).orElse(Map.of());
+        if (!areDetoursKnown() && state.filter(read -> read.awaitsPlan() || !routesFile.isCurrent(read)).isEmpty()) {
+            planDeadlineNanos = System.nanoTime();
+        }
+    }
+
+    /** Returns whether {@link #detours} covers the current file, or has waited for that too long. Thread-safe. */
+    boolean areDetoursKnown() {
+        return System.nanoTime() - planDeadlineNanos >= 0;
     }
 
     /** Returns the current {@code services.yml}, including the renames of earlier revisions. */
@@ -192,7 +189,7 @@ final class LeftoverWatch {
         for (Instance instance : leftovers.removedRules().keySet()) {
             String queue = Names.beforeQueue(instance.service(), instance.number());
             switch (queueProber.get().probe(queue)) {
-                case MISSING -> leftovers.forget(queue);
+                case MISSING -> leftovers.forget(instance);
                 case WAITING -> drainedInstances.remove(instance);
                 case CONSUMED, EMPTY -> {
                     if (isIdle.test(instance)) {
@@ -208,23 +205,17 @@ final class LeftoverWatch {
         return !leavingBefore.equals(leavingRules().keySet());
     }
 
-    /** Forgets the detours that are gone or never appeared, and tracks since when the others have been non-empty. */
+    /** Reads the detours, and tracks since when each has been non-empty. */
     private void pollDetours() {
-        detourDeadlines.values().removeIf(deadline -> deadline - System.nanoTime() < 0);
-        for (String queue : leftovers.detours().keySet()) {
+        readDetours();
+        for (String queue : detours.keySet()) {
             QueueProber.QueueState state = queueProber.get().probe(queue);
-            if (state == QueueProber.QueueState.MISSING && !detourDeadlines.containsKey(queue)) {
-                leftovers.forget(queue);
-            } else if (state != QueueProber.QueueState.MISSING && state != QueueProber.QueueState.UNKNOWN) {
-                detourDeadlines.remove(queue);
-            }
             if (state == QueueProber.QueueState.WAITING) {
                 nonEmptySinceNanos.putIfAbsent(queue, System.nanoTime());
             } else if (state != QueueProber.QueueState.UNKNOWN) {
                 nonEmptySinceNanos.remove(queue);
             }
         }
-        detours = leftovers.detours();
         nonEmptySinceNanos.keySet().retainAll(detours.keySet());
     }
 }

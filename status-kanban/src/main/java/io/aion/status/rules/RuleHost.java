@@ -289,7 +289,6 @@ public final class RuleHost implements AutoCloseable {
     private void applyFile() {
         groupedRevision = services.revision();
         ServicesFile newFile = services.current();
-        expectHoldIfPending();
         leftovers.applyChange(newFile, routes::apply);
         regroup(newFile);
         initialized = true;
@@ -300,7 +299,6 @@ public final class RuleHost implements AutoCloseable {
     /** Updates the detours, and regroups if the set of removed rules that must keep running has changed. */
     private void pollLeftovers() {
         leftovers.setSpills(new SpillFile(settings.home()).read().activeSpills());
-        expectHoldIfPending();
         if (leftovers.poll(instance -> groups.values().stream().anyMatch(group -> group.isIdle(instance)))) {
             regroup(groupedFile);
         }
@@ -321,19 +319,11 @@ public final class RuleHost implements AutoCloseable {
     }
 
     /**
-     * Prepares for the service broker to hold new kanban in a temporary queue, as it does while a revision is pending.
-     */
-    private void expectHoldIfPending() {
-        if (services.hasPending()) {
-            leftovers.expectHold();
-        }
-    }
-
-    /**
      * Restarts the groups whose definition has changed. A removed rule stays in a group while it is "leaving", that is,
      * still draining its queue.
      */
     private void regroup(ServicesFile appliedFile) {
+        leftovers.readDetours();
         Set<List<RuleDefinition>> desiredGroups = RuleGroupPlanner.plan(
                 routes.adoption(), leftovers.leavingRules(), this::limitsFor, settings.deviceName());
         List<RuleDefinition> planned =
@@ -380,7 +370,7 @@ public final class RuleHost implements AutoCloseable {
                     budget,
                     settings.home(),
                     folder -> new Payloads(folder, settings.home().root(), cache, settings.cache(), clock),
-                    new UpstreamTracker(connections.queueProber, oldestUnfinishedFlowStart, leftovers::detours),
+                    new UpstreamTracker(connections.queueProber, oldestUnfinishedFlowStart, leftovers::detours, leftovers::areDetoursKnown),
                     new ResentOutputs(),
                     // Tests whether an instance is upstream of a rule that keeps state.
                     sender -> rules.stream()

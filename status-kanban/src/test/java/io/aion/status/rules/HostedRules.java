@@ -8,10 +8,14 @@ import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanId;
 import io.aion.kanban.Trail;
 import io.aion.messaging.BrokerAddress;
+import io.aion.routes.InstanceRoutes;
 import io.aion.rules.ListedAlarm;
 import io.aion.rules.Rule;
 import io.aion.rules.RuleState;
+import io.aion.services.ServicesFile;
+import io.aion.services.parser.ServicesParser;
 import io.aion.spring.AionHome;
+import io.aion.spring.RoutesFile;
 import io.aion.spring.ServicesView;
 import io.aion.status.board.Board;
 import io.aion.status.cache.TestTemplates;
@@ -19,8 +23,10 @@ import io.aion.status.gateway.Wires;
 import io.aion.status.gateway.Wires.Taken;
 import io.aion.status.watch.LiveBoard;
 import io.aion.testing.TestRedis;
+import io.aion.topology.Names;
 import io.aion.topology.Names.Instance;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -28,6 +34,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -112,6 +119,22 @@ abstract class HostedRules {
             keepRevision(microservices);
             file.reload();
             assertThat(file.isLoaded()).isTrue();
+        }
+
+        /**
+         * Applies a file that renames microservices. Like the service broker, first publishes that their former queues
+         * are detours, and that the routes are in place.
+         */
+        void followRename(String microservices) throws IOException {
+            keepRevision(microservices);
+            byte[] text = ("microservices:\n" + microservices).getBytes(StandardCharsets.UTF_8);
+            ServicesFile parsed = ServicesParser.parse(text, "").file().orElseThrow();
+            Map<String, String> routes = new HashMap<>();
+            Map<String, String> detours = new HashMap<>();
+            parsed.microservices().forEach((name, one) -> routes.put(name, InstanceRoutes.of(parsed).fingerprint(one)));
+            parsed.servicesByFormerName().forEach((former, one) -> detours.put(Names.beforeQueue(former, 1), one.name()));
+            new RoutesFile(home.resolve("revisions")).write(routes, Map.of(), "", detours, false);
+            file.reload();
         }
 
         /** Waits for exactly these health alerts, each given as "service CAUSE". */

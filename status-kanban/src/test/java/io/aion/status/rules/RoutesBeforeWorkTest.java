@@ -128,7 +128,7 @@ class RoutesBeforeWorkTest extends HostedRules {
     void routesFileWithoutAPauseIdIsReadable() throws Exception {
         Files.writeString(home.resolve(".routes.json"), "{\"revision\":\"\",\"fingerprints\":{},\"overdue\":{}}");
         assertThat(new RoutesFile(home.resolve("revisions")).read())
-                .contains(new RoutesFile.State("", Map.of(), Map.of(), ""));
+                .contains(new RoutesFile.State("", Map.of(), Map.of(), "", Map.of(), false));
     }
 
     /**
@@ -219,6 +219,6 @@ class RoutesBeforeWorkTest extends HostedRules {
         file.microservices()
                 .forEach((name, service) ->
                         fingerprints.put(name, InstanceRoutes.of(file).fingerprint(service)));
-        new RoutesFile(home.resolve("revisions")).write(fingerprints, Map.of(), pauseId);
+        new RoutesFile(home.resolve("revisions")).write(fingerprints, Map.of(), pauseId, Map.of(), false);
     }
 }

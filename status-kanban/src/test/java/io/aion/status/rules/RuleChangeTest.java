@@ -157,7 +157,7 @@ class RuleChangeTest extends HostedRules {
             putWarmAndCold(wires, "warm", 0, 10);
             putWarmAndCold(wires, "between", 10, 20);
             keepRevision(WARM + between.formatted("warm"));
-            host.follow(WARM.replace("warm: {", "hot: {renamedFrom: warm, ")
+            host.followRename(WARM.replace("warm: {", "hot: {renamedFrom: warm, ")
                     + (senderStays ? between.formatted("hot") : "")
                     + "  control: {readyMade: {alarm: {silence: 2s}}}\n");
             // The silence alarm "control" fires after 2 s, so the other rules have had time to overtake.
@@ -229,7 +229,7 @@ class RuleChangeTest extends HostedRules {
             put(wires, "total", 0, Map.of("n", 1));
             put(wires, "sum", 1, Map.of("n", 4));
             keepRevision(sum);
-            host.follow(sum.replace("sum: {", "total: {renamedFrom: sum, ")
+            host.followRename(sum.replace("sum: {", "total: {renamedFrom: sum, ")
                     + "  control: {readyMade: {alarm: {silence: 4s}}}\n");
 
             // The silence alarm "control" fires after 4 s, long after the window would normally have closed.
@@ -255,7 +255,7 @@ class RuleChangeTest extends HostedRules {
             put(wires, "warm", 0, Map.of("badge", "B", "temp", 12));
 
             keepRevision(rules);
-            host.follow(rules.replace("sum: {", "total: {renamedFrom: sum, ")
+            host.followRename(rules.replace("sum: {", "total: {renamedFrom: sum, ")
                     .replace("warm: {", "hot: {renamedFrom: warm, "));
             host.awaitTrouble("total UPSTREAM", "hot UPSTREAM");
             assertThat(host.host.troubles(List.of()).asStuckQueues()).hasSize(2);
@@ -281,7 +281,7 @@ class RuleChangeTest extends HostedRules {
             }
 
             keepRevision(rules);
-            host.follow(rules.replace("sum: {", "total: {renamedFrom: sum, ")
+            host.followRename(rules.replace("sum: {", "total: {renamedFrom: sum, ")
                     .replace("warm: {", "hot: {renamedFrom: warm, "));
 
             // The overtaken reading of 12 raises the alarm, at the latest time that the rule has seen.
@@ -299,13 +299,13 @@ class RuleChangeTest extends HostedRules {
         try (Wires wires = new Wires("pass", "relay", "warm");
                 Running host = new Running(wires, TestRedis.get())) {
             keepRevision(linked);
-            host.follow(linked.replace("pass: {", "relay: {renamedFrom: pass, "));
+            host.followRename(linked.replace("pass: {", "relay: {renamedFrom: pass, "));
             String receipts = wires.tap("warm", Names.receiptKey(1));
             put(wires, "warm", 3_000, Map.of("badge", "B", "temp", 2));
             take(wires, receipts, 1);
 
             // This edit restarts the alarm, which no longer lies behind the renamed rule.
-            host.follow("  relay: {renamedFrom: pass, readyMade: {compute: {where: 'true'}}}\n" + WARM);
+            host.followRename("  relay: {renamedFrom: pass, readyMade: {compute: {where: 'true'}}}\n" + WARM);
             await().atMost(SOON).until(() -> host.host.revision().equals(host.file.revision()));
             put(wires, "warm", 1, Map.of("badge", "B", "temp", 12));
 

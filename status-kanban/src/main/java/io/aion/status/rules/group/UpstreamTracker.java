@@ -6,6 +6,7 @@ import io.aion.topology.Names.Instance;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
@@ -37,6 +38,7 @@ public final class UpstreamTracker {
     private final QueueProber queueProber;
     private final ToLongFunction<Instance> oldestUnfinishedFlowStart;
     private final Supplier<Map<String, String>> detours;
+    private final BooleanSupplier areDetoursKnown;
 
     /**
      * Creates the tracker.
@@ -45,14 +47,16 @@ public final class UpstreamTracker {
      *     flow (chain of kanban) started, in epoch milliseconds. Returns {@link Long#MAX_VALUE} if no such kanban is
      *     known
      * @param detours supplies a map from each detour's queue name to the receiving microservice
+     * @param areDetoursKnown tests whether that map is complete, which it is not for a moment after an edit
      */
     public UpstreamTracker(
             QueueProber queueProber,
             ToLongFunction<Instance> oldestUnfinishedFlowStart,
-            Supplier<Map<String, String>> detours) {
+            Supplier<Map<String, String>> detours, BooleanSupplier areDetoursKnown) {
         this.queueProber = queueProber;
         this.oldestUnfinishedFlowStart = oldestUnfinishedFlowStart;
         this.detours = detours;
+        this.areDetoursKnown = areDetoursKnown;
     }
 
     void add(GroupMember member) {
@@ -83,6 +87,7 @@ public final class UpstreamTracker {
                         .filter(other -> !group.contains(other))
                         .allMatch(other ->
                                 runningMembers.get(other) instanceof GroupMember member && member.isKeepingUp())
+                && areDetoursKnown.getAsBoolean()
                 && isMoveComplete(rule::isReachableFrom)
                 && rule.upstream().stream().allMatch(this::isQueueDrained);
     }

@@ -125,10 +125,10 @@ public record RuleDefinition(
 
     /**
      * Returns whether the kanban in the given microservice's queue may reach this rule. Always returns {@code true} for
-     * {@link Leftovers#ANY_SERVICE}.
+     * an empty string, which stands for any microservice.
      */
     public boolean isReachableFrom(String service) {
-        return service.equals(Leftovers.ANY_SERVICE)
+        return service.isEmpty()
                 || service.equals(instance.service())
                 || upstream.stream().anyMatch(sender -> sender.service().equals(service));
     }

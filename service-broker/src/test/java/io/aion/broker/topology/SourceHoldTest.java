@@ -1,39 +1,29 @@
-package io.aion.broker.rabbit;
+package io.aion.broker.topology;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aion.broker.topology.Binding;
-import io.aion.broker.topology.HoldPlan;
-import io.aion.broker.topology.ObservedTopology;
 import io.aion.broker.topology.ObservedTopology.ObservedQueue;
-import io.aion.broker.topology.Queue;
-import io.aion.broker.topology.QueueKind;
 import io.aion.services.ServicesFile;
 import io.aion.services.change.MovedEdges;
 import io.aion.services.parser.ServicesParser;
-import io.aion.spring.AionHome;
-import io.aion.spring.Notices;
-import io.aion.time.SteadyClock;
 import io.aion.topology.Names;
-import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests how long {@code SourceHold} delays a route change while a backlog of 100 kanban (messages) remains on the old
  * path. It waits 1 minute for a user's program, and 3 minutes for a rule (a built-in microservice), or longer while the
- * rule's backlog shrinks. {@code drain} returns whether the change may go ahead, and a timeout leaves a notice for the
+ * rule's backlog shrinks. {@code drain} returns whether the change may go ahead, and a timeout alerts the
  * operator.
  */
 class SourceHoldTest {
@@ -46,24 +36,18 @@ class SourceHoldTest {
             """.getBytes(UTF_8), "").file().orElseThrow();
 
     private final AtomicLong minute = new AtomicLong();
-    private final SteadyClock clock = new SteadyClock(
-            Clock.systemUTC(), () -> Duration.ofMinutes(minute.get()).toNanos());
+    private final List<String> alerted = new ArrayList<>();
+    private final BypassedBacklogs backlogs = new BypassedBacklogs((service, _) -> alerted.add(service));
 
-    private final Notices notices;
-    private final SourceHold hold;
-
-    @SuppressWarnings("NullAway") // The source is already held, so RabbitMQ is never called.
-    SourceHoldTest(@TempDir Path home) {
-        notices = new Notices(new AionHome(home));
-        hold = new SourceHold(null, null, new BypassedBacklogs(notices), clock, Duration.ZERO, () -> true);
-    }
+    @SuppressWarnings("NullAway") // The source is already held, so the hold has no effects.
+    private final SourceHold hold = new SourceHold(null, backlogs, () -> Instant.EPOCH.plusSeconds(60 * minute.get()), Duration.ZERO);
 
     /** A spill is a disk buffer for the kanban of a stalled receiver. */
     @Test
     void changeWaitsIndefinitelyForASpill() throws Exception {
         HoldPlan plan = queue(Names.spillQueue(Names.beforeQueue("program", 1)), 100);
         MovedEdges moved =
-                new MovedEdges(Set.of(), Set.of(), Set.of(), new BypassedBacklogs(notices).blockingBacklogs(plan));
+                new MovedEdges(Set.of(), Set.of(), Set.of(), backlogs.blockingBacklogs(plan));
 
         while (minute.incrementAndGet() < 60) {
             assertThat(hold.drain(plan, moved, FILE)).isFalse();
@@ -85,8 +69,8 @@ class SourceHoldTest {
 
         assertThat(minute).hasValue(expectedMinutes);
         // Only the 20-minute case empties its backlog. The others time out, 3 minutes after a rule's last progress.
-        assertThat(notices.readAll().stream().map(Notices.Notice::name))
-                .isEqualTo(expectedMinutes == 20 ? List.of() : List.of("rerouted." + service));
+        assertThat(alerted)
+                .isEqualTo(expectedMinutes == 20 ? List.of() : List.of(service));
     }
 
     /** A change waits up to 3 minutes while a full queue rejects the kanban of the rerouted sender, "source". */
@@ -103,7 +87,7 @@ class SourceHoldTest {
         }
 
         assertThat(minute).hasValue(expectedMinutes);
-        assertThat(notices.readAll()).hasSize(expectedMinutes == 3 ? 1 : 0);
+        assertThat(alerted).hasSize(expectedMinutes == 3 ? 1 : 0);
     }
 
     private static HoldPlan backlog(String service, long kanban) {

@@ -1,31 +1,22 @@
-package io.aion.broker.rabbit;
+package io.aion.broker.topology;
 
-import com.rabbitmq.client.Envelope;
-import io.aion.broker.topology.HoldPlan;
-import io.aion.broker.topology.TopologyAction;
-import io.aion.messaging.message.PublishTarget;
-import io.aion.routes.InstanceRoutes;
+import io.aion.broker.topology.TopologyEffects.TopologyResult;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
 import io.aion.services.change.MovedEdges;
 import io.aion.services.change.MovedEdges.Rejection;
-import io.aion.time.SteadyClock;
-import io.aion.topology.InstanceNumbers;
 import io.aion.topology.Names;
-import io.aion.topology.OutputRoutingKey;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Applies a services.yml that {@linkplain MovedEdges moves an edge}, that is, reroutes kanban between microservices.
@@ -41,8 +32,6 @@ import org.slf4j.LoggerFactory;
  * <p>Only the topology thread uses this class.
  */
 final class SourceHold {
-
-    private static final Logger log = LoggerFactory.getLogger(SourceHold.class);
 
     /** How long until all queue counts are fresh. RabbitMQ updates each every 5 s, but not simultaneously. */
     private static final Duration STATISTICS_DELAY = Duration.ofSeconds(10);
@@ -85,13 +74,11 @@ final class SourceHold {
         RELEASING
     }
 
-    private final TopologyExecutor executor;
-    private final KanbanMover mover;
+    private final TopologyEffects effects;
     private final BypassedBacklogs bypassedBacklogs;
-    private final SteadyClock clock;
+    private final InstantSource clock;
     private final Duration newQueuePause;
-    private final BooleanSupplier mayAct;
-    private final DeduplicatingLogger warnings = new DeduplicatingLogger(SourceHold.class, "held kanban");
+
     private HoldPhase phase = HoldPhase.NONE;
     private Instant waitStart = Instant.EPOCH;
     /** When the release last waited for the routes. The rules can adopt the new file only after that. */
@@ -107,25 +94,17 @@ final class SourceHold {
     /** Whether the last release stopped before it had sent on all held kanban. */
     private boolean isPartlyReleased;
 
-    SourceHold(
-            TopologyExecutor executor,
-            KanbanMover mover,
-            BypassedBacklogs bypassedBacklogs,
-            SteadyClock clock,
-            Duration newQueuePause,
-            BooleanSupplier mayAct) {
-        this.executor = executor;
-        this.mover = mover;
+    SourceHold(TopologyEffects effects, BypassedBacklogs bypassedBacklogs, InstantSource clock, Duration newQueuePause) {
+        this.effects = effects;
         this.bypassedBacklogs = bypassedBacklogs;
         this.clock = clock;
         this.newQueuePause = newQueuePause;
-        this.mayAct = mayAct;
     }
 
     /** Records where kanban may be rejected now, and returns all rejections whose sender may still be retrying. */
     Set<Rejection> trackRejections(Set<Rejection> current) {
-        current.forEach(rejection -> lastRejectedAt.put(rejection, clock.now()));
-        lastRejectedAt.values().removeIf(last -> last.plus(RETRY_WINDOW).isBefore(clock.now()));
+        current.forEach(rejection -> lastRejectedAt.put(rejection, clock.instant()));
+        lastRejectedAt.values().removeIf(last -> last.plus(RETRY_WINDOW).isBefore(clock.instant()));
         return Set.copyOf(lastRejectedAt.keySet());
     }
 
@@ -162,7 +141,7 @@ final class SourceHold {
             return true;
         }
         if (!plan.isHoldingAll(movedEdges.sources())) {
-            execute(plan.planHold(movedEdges.sources(), clock.now().minus(newQueuePause)));
+            execute(plan.planHold(movedEdges.sources(), clock.instant().minus(newQueuePause)));
             if (!enterAndCheckElapsed(HoldPhase.CLOSING, INTERNAL_TIMEOUT)) {
                 return false;
             }
@@ -173,7 +152,7 @@ final class SourceHold {
         }
         // The hold is in place. Wait until the microservices on the old path have finished their backlogs.
         Map<String, Long> currentBacklogs =
-                plan.backlogs(movedEdges.intermediates(), file, clock.now().minus(STATISTICS_DELAY));
+                plan.backlogs(movedEdges.intermediates(), file, clock.instant().minus(STATISTICS_DELAY));
         if (!enterAndCheckElapsed(HoldPhase.DRAINING, STATISTICS_DELAY)) {
             initialBacklogs = currentBacklogs;
             return false;
@@ -196,7 +175,7 @@ final class SourceHold {
                 && initialBacklogs.entrySet().stream()
                         .anyMatch(earlier -> currentBacklogs.getOrDefault(earlier.getKey(), 0L) < earlier.getValue())) {
             initialBacklogs = currentBacklogs;
-            waitStart = clock.now();
+            waitStart = clock.instant();
             return false;
         }
         currentBacklogs.forEach((name, remaining) -> bypassedBacklogs.raiseAlert(
@@ -212,13 +191,11 @@ final class SourceHold {
      *
      * @param areRoutesPending whether the routes on RabbitMQ still differ from those in the file
      * @param rulesUpdated whether the rules have adopted the current file
-     * @param isBlocked whether RabbitMQ is blocking publishers
      */
     boolean release(
             HoldPlan plan,
             boolean areRoutesPending,
             BooleanSupplier rulesUpdated,
-            BooleanSupplier isBlocked,
             ServicesFile file)
             throws IOException, InterruptedException {
         // Without a queue of held kanban or a backlog that waits for the new routes, only the cleanup remains.
@@ -227,10 +204,10 @@ final class SourceHold {
             return execute(plan.planRemoval());
         }
         if (!enterAndCheckElapsed(HoldPhase.RELEASING, areRoutesPending ? INTERNAL_TIMEOUT : RELEASE_DELAY)) {
-            lastRouteWaitAt = clock.now();
+            lastRouteWaitAt = clock.instant();
             return false;
         }
-        if (lastRouteWaitAt.plus(RULE_UPDATE_TIMEOUT).isAfter(clock.now())
+        if (lastRouteWaitAt.plus(RULE_UPDATE_TIMEOUT).isAfter(clock.instant())
                 && file.microservices().values().stream().anyMatch(Microservice::isRule)
                 && !rulesUpdated.getAsBoolean()) {
             return false;
@@ -239,11 +216,10 @@ final class SourceHold {
         if (!plan.hasHoldQueue()) {
             return true;
         }
-        KanbanMover.MoveResult result = mover.move(
-                Names.HOLD_QUEUE, new CurrentRoutes(file, isBlocked), false, () -> execute(plan.planRelease()));
-        isPartlyReleased = !result.incompleteReason().isEmpty();
+        TopologyResult result = effects.releaseHeld(file, () -> execute(plan.planRelease()));
+        isPartlyReleased = !result.waitReasons().isEmpty();
         if (isPartlyReleased) {
-            return result.count() > 0;
+            return result.changeCount() > 0;
         }
         return !plan.planRelease().isEmpty() || execute(plan.planRemoval());
     }
@@ -268,7 +244,7 @@ final class SourceHold {
      * Restarts the current wait. Call this while RabbitMQ blocks publishers, because no kanban can be finished then.
      */
     void restartWait() {
-        waitStart = clock.now();
+        waitStart = clock.instant();
     }
 
     /** Resets the state, so that all waits start over. */
@@ -289,65 +265,13 @@ final class SourceHold {
     private boolean enterAndCheckElapsed(HoldPhase newPhase, Duration duration) {
         if (phase != newPhase) {
             phase = newPhase;
-            waitStart = clock.now();
+            waitStart = clock.instant();
         }
-        return !waitStart.plus(duration).isAfter(clock.now());
+        return !waitStart.plus(duration).isAfter(clock.instant());
     }
 
     /** Executes the actions, and returns whether any of them changed something. */
     private boolean execute(List<TopologyAction> actions) throws IOException, InterruptedException {
-        TopologyExecutor.TopologyResult result = executor.execute(actions, mayAct);
-        warnings.warn(result.faults());
-        if (result.changeCount() > 0) {
-            log.info("held kanban: {}", PlanSummary.of(actions));
-        }
-        return result.changeCount() > 0;
-    }
-
-    /**
-     * Sends each held kanban along the current routes of its source, which may have been renamed or scaled. If the
-     * source is gone, the kanban goes to {@code unrouted}.
-     */
-    private record CurrentRoutes(ServicesFile file, BooleanSupplier isBlocked) implements KanbanMover.MoveDestination {
-
-        /**
-         * Keeps waiting while RabbitMQ blocks publishers. If the move gave up, its retry might take a newer route, and
-         * the kanban would get a different ID.
-         */
-        @Override
-        public boolean shouldKeepWaiting() {
-            return isBlocked.getAsBoolean();
-        }
-
-        @Override
-        public String exchange() {
-            return Names.UNROUTED;
-        }
-
-        @Override
-        public String routingKey() {
-            return "";
-        }
-
-        @Override
-        public Optional<PublishTarget> target(Envelope envelope) {
-            // The exchange is named after the source, as in after.camera.
-            String sourceName = Names.unescape(
-                    envelope.getExchange().substring(envelope.getExchange().indexOf('.') + 1));
-            Microservice source = file.microservice(sourceName)
-                    .orElse(file.servicesByFormerName().get(sourceName));
-            OutputRoutingKey key =
-                    OutputRoutingKey.parse(envelope.getRoutingKey()).orElse(null);
-            if (source == null || key == null) {
-                return Optional.of(new PublishTarget(exchange(), envelope.getRoutingKey()));
-            }
-            // A kanban that ends its flow is routed only to the log, which already has it.
-            return InstanceRoutes.of(file).endsFlow(source.name(), key.connectionKey())
-                    ? Optional.empty()
-                    : Optional.of(new PublishTarget(
-                            Names.routeExchange(source.name()),
-                            Names.afterKey(
-                                    key.connectionKey(), InstanceNumbers.sameOrWrapped(key.number(), source.scale()))));
-        }
+        return effects.execute("held kanban", actions, effects::mayAct).changeCount() > 0;
     }
 }

@@ -1,16 +1,13 @@
-package io.aion.broker.rabbit;
+package io.aion.broker.topology;
 
-import io.aion.broker.topology.HoldPlan;
 import io.aion.services.change.MovedEdges.BacklogReason;
-import io.aion.spring.Notices;
 import io.aion.topology.StuckQueue;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.function.BiConsumer;
 
 /**
  * Handles the backlogs that would delay a change of services.yml for too long.
@@ -22,8 +19,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class BypassedBacklogs {
 
-    private static final Logger log = LoggerFactory.getLogger(BypassedBacklogs.class);
-
     /** Moves a microservice's backlog to {@code dead}. */
     public interface BacklogMover {
         /**
@@ -34,13 +29,13 @@ public final class BypassedBacklogs {
         void startMove(String service, CountDownLatch routesSwitched) throws InterruptedException;
     }
 
-    private final Notices notices;
+    private final BiConsumer<String, String> alerts;
     private volatile List<StuckQueue> stuckQueues = List.of();
     private volatile BacklogMover backlogMover = (_, _) -> {};
     private CountDownLatch routesSwitched = new CountDownLatch(0);
 
-    BypassedBacklogs(Notices notices) {
-        this.notices = notices;
+    BypassedBacklogs(BiConsumer<String, String> alerts) {
+        this.alerts = alerts;
     }
 
     /** Replaces the list of queues whose instance is stuck or reports an outage. Ignores empty queues. Thread-safe. */
@@ -89,11 +84,8 @@ public final class BypassedBacklogs {
 
     /** Raises the health alert {@code rerouted} for each service. */
     void raiseAlert(Set<String> services, String cause) {
-        for (String service : services) {
-            String text = cause
-                    + ". AION applies the new routes of services.yml anyway, so kanban that were already in transit may skip a microservice or pass through one twice.";
-            log.warn("AION applies services.yml without waiting for {}. {}", service, text);
-            notices.write("rerouted." + service, text);
-        }
+        String text = cause
+                + ". AION applies the new routes of services.yml anyway, so kanban that were already in transit may skip a microservice or pass through one twice.";
+        services.forEach(service -> alerts.accept(service, text));
     }
 }

@@ -1,12 +1,6 @@
-package io.aion.broker.rabbit;
+package io.aion.broker.topology;
 
-import io.aion.broker.topology.BatchPlan;
-import io.aion.broker.topology.ObservedTopology;
-import io.aion.broker.topology.QueueLoad;
-import io.aion.broker.topology.Topology;
-import io.aion.broker.topology.TopologyAction;
 import io.aion.services.ServicesFile;
-import io.aion.spring.programs.UpgradeFiles;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -44,11 +38,7 @@ public final class BatchGates {
     /** The time after which RabbitMQ's statistics are sure to include a message. */
     private static final Duration STATISTICS_DELAY = Duration.ofSeconds(10);
 
-    private final TopologyState state;
-    private final TopologyObserver observer;
-    private final TopologyExecutor executor;
-    private final DeduplicatingLogger warnings = new DeduplicatingLogger(BatchGates.class, "batches");
-    private final UpgradeFiles upgradeFiles;
+    private final TopologyEffects effects;
     private volatile Optional<Set<String>> queuesWithBatches = Optional.empty();
     /**
      * When a route for batches was last closed. The first observation also sets this time, because a route may have
@@ -56,11 +46,8 @@ public final class BatchGates {
      */
     private Instant lastClosedAt = Instant.MAX;
 
-    BatchGates(TopologyState state, TopologyObserver observer, TopologyExecutor executor, TopologySettings settings) {
-        this.state = state;
-        this.executor = executor;
-        this.observer = observer;
-        upgradeFiles = new UpgradeFiles(settings.home().root());
+    BatchGates(TopologyEffects effects) {
+        this.effects = effects;
     }
 
     /** Returns the queues that may hold batches, or empty before the first observation. Thread-safe. */
@@ -68,7 +55,8 @@ public final class BatchGates {
         return queuesWithBatches;
     }
 
-    void reset() {
+    /** Forgets the observation, because another service broker may change the gates. */
+    public void reset() {
         queuesWithBatches = Optional.empty();
     }
 
@@ -77,33 +65,25 @@ public final class BatchGates {
      * unpacking the batches in a queue, and opening missing routes. Only the first kind that has work to do is
      * executed.
      *
-     * @param mayAct whether this service broker may still change RabbitMQ
      * @return whether the topology must be observed again before any other change
      */
-    boolean reconcile(Topology desired, ObservedTopology observed, Instant now, BooleanSupplier mayAct)
-            throws IOException, InterruptedException {
-        if (!(state.fileOf(desired).orElse(null) instanceof ServicesFile file)) {
-            // Either no services.yml is loaded yet (the baseline topology), or a newer file has replaced this topology.
-            // Only the second case needs a new observation.
-            return !state.isBaseline(desired);
-        }
-        BatchPlan plan = new BatchPlan(file, desired, observed, name -> allowsBatches(name, desired, now));
+    boolean reconcile(TopologyStep.Input input, ServicesFile file, Instant now) throws IOException, InterruptedException {
+        BatchPlan plan = new BatchPlan(file, input.desired(), input.observed(), name -> allowsBatches(name, input, now));
         List<TopologyAction> closeActions = plan.planRemovals();
         lastClosedAt = closeActions.isEmpty() && queuesWithBatches.isPresent() ? lastClosedAt : now;
-        queuesWithBatches = Optional.of(BatchPlan.markedQueues(observed));
+        queuesWithBatches = Optional.of(BatchPlan.markedQueues(input.observed()));
         List<TopologyAction> actions =
                 closeActions.isEmpty() ? plan.planMaintenance(now.minus(STATISTICS_DELAY), lastClosedAt) : closeActions;
         // The plan calls a route for batches a shortcut.
         if (actions.isEmpty() && plan.hasMissingShortcuts()) {
-            actions = plan.planAdditions(observer.batchCapableQueues()::contains);
+            actions = plan.planAdditions(effects.batchCapableQueues()::contains);
         }
-        List<String> faults = executor.execute(actions, () -> mayAct.getAsBoolean() && desired == state.desired())
-                .faults();
+        BooleanSupplier mayAct = () -> !input.isPartial() && effects.mayAct() && effects.isDesired(input.desired());
+        List<String> faults = effects.execute("batches", actions, mayAct).faults();
         if (!faults.isEmpty() && !closeActions.isEmpty()) {
             throw new IOException(
                     "could not remove a RabbitMQ binding that delivers batches of machine readings: " + faults);
         }
-        warnings.warn(faults);
         return !actions.isEmpty() && faults.isEmpty();
     }
 
@@ -112,15 +92,11 @@ public final class BatchGates {
      * treated as an exchange.
      *
      * <p>A queue allows batches if it has a consumer that keeps up.
-     *
-     * <p>An exchange allows batches on two conditions. First, it has no binding with arguments. Only users create such
-     * bindings, and batches would bypass them, because the plan does not see them. Second, every AION version to which
-     * an upgrade may roll back can read batches.
      */
-    private boolean allowsBatches(String name, Topology desired, Instant now) {
-        long maxBytes = desired.ruleQueues().contains(name) ? MAX_READY_BYTES_OF_RULE : MAX_READY_BYTES;
-        return observer.loads().get(name) instanceof QueueLoad load
+    private boolean allowsBatches(String name, TopologyStep.Input input, Instant now) {
+        long maxBytes = input.desired().ruleQueues().contains(name) ? MAX_READY_BYTES_OF_RULE : MAX_READY_BYTES;
+        return input.loads().get(name) instanceof QueueLoad load
                 ? load.consumers() > 0 && load.bytes() < maxBytes && !load.isStalledSince(now.minus(STALL_THRESHOLD))
-                : !observer.hasBindingWithArguments(name) && upgradeFiles.canAllFallbacksRead("batches");
+                : effects.allowsBatchesFrom(name);
     }
 }
