@@ -27,7 +27,12 @@ public final class RoutesFile {
      *     be missing
      */
     public record State(
-            String revision, Map<String, String> fingerprints, Map<String, String> overdue, String pauseId, Map<String, String> detours, Boolean awaitsPlan) {
+            String revision,
+            Map<String, String> fingerprints,
+            Map<String, String> overdue,
+            String pauseId,
+            Map<String, String> detours,
+            Boolean awaitsPlan) {
         public State {
             fingerprints = Map.copyOf(fingerprints);
             overdue = Map.copyOf(overdue);
@@ -66,7 +71,12 @@ public final class RoutesFile {
     }
 
     /** Stores the state for the revision in effect. Writes nothing if the file already has that state. */
-    public void write(Map<String, String> fingerprints, Map<String, String> overdue, String pauseId, Map<String, String> detours, boolean awaitsPlan)
+    public void write(
+            Map<String, String> fingerprints,
+            Map<String, String> overdue,
+            String pauseId,
+            Map<String, String> detours,
+            boolean awaitsPlan)
             throws IOException {
         State state = new State(revisionInEffect(), fingerprints, overdue, pauseId, detours, awaitsPlan);
         if (!parse().equals(Optional.of(state))) {

@@ -122,7 +122,8 @@ public final class RoutesInPlace {
         Map<String, String> earlier = lastKnown().orElse(Map.of());
         Map<String, String> fingerprints = fingerprintsOf(file);
         unroutedSenders.forEach(name -> fingerprints.computeIfPresent(name, (_, _) -> earlier.get(name)));
-        boolean hasChanged = awaitsPlan || !observed.equals(Optional.of(fingerprints)) || !detours.equals(Optional.of(newDetours));
+        boolean hasChanged =
+                awaitsPlan || !observed.equals(Optional.of(fingerprints)) || !detours.equals(Optional.of(newDetours));
         awaitsPlan = !file.equals(desired);
         detours = Optional.of(newDetours);
         observed = Optional.of(fingerprints);
@@ -152,7 +153,8 @@ public final class RoutesInPlace {
         // A rule stays on the previous file for as long as the record lacks its routes.
         Map<String, String> released = new HashMap<>(inPlace);
         released.keySet().removeAll(cutOver.waitingRules(clock.instant()));
-        Map<String, String> moves = detours.or(() -> store.read().map(RoutesFile.State::detours)).orElse(Map.of());
+        Map<String, String> moves =
+                detours.or(() -> store.read().map(RoutesFile.State::detours)).orElse(Map.of());
         try {
             store.write(released, overdue, cutOver.pauseId(), moves, awaitsPlan);
             warnings.warn(List.of());

@@ -31,8 +31,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.amqp.rabbit.connection.CachingConnectionFactory;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
@@ -48,7 +46,6 @@ import tools.jackson.databind.node.MissingNode;
  * <p>Only the topology thread uses this class, except where noted.
  */
 public final class SpillManager implements SpillControl.Pumps {
-    private static final Logger log = LoggerFactory.getLogger(SpillManager.class);
     /**
      * The arguments of a queue that rejects every kanban. It is declared exclusive, so it disappears if the service
      * broker is killed.
@@ -64,6 +61,7 @@ public final class SpillManager implements SpillControl.Pumps {
     private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(2);
     /** The pause after a route switch, which lets kanban on the old route finish routing. */
     private static final Duration ROUTING_DELAY = Duration.ofMillis(50);
+
     private final KanbanMover mover;
     /**
      * A separate connection for the pumps, because RabbitMQ blocks a connection that publishes while the disk is full.
@@ -85,11 +83,7 @@ public final class SpillManager implements SpillControl.Pumps {
     private SpillBudget diskSpace = SpillBudget.NOT_VISIBLE;
 
     SpillManager(
-            KanbanMover mover,
-            BrokerAddress address,
-            TopologySettings settings,
-            SteadyClock steadyClock,
-            Clock clock) {
+            KanbanMover mover, BrokerAddress address, TopologySettings settings, SteadyClock steadyClock, Clock clock) {
         this.mover = mover;
         this.pumpConnection =
                 RabbitConnections.createFactory(address.connections(), "spills", settings.requestTimeout());
@@ -143,7 +137,8 @@ public final class SpillManager implements SpillControl.Pumps {
         payloads.measureIfDue(file, diskSpace.freeBytes());
         spilledBytes = payloads.bytes()
                 + plan.spills().stream()
-                        .mapToLong(spill -> loads.getOrDefault(spill.packQueue(), QueueLoad.NONE).bytes())
+                        .mapToLong(spill -> loads.getOrDefault(spill.packQueue(), QueueLoad.NONE)
+                                .bytes())
                         .sum();
         long remaining = diskSpace.remainingBytes(spilledBytes + namedQueueBytes, settings.maxSpillBytes());
         Instant since = steadyClock.now().minus(settings.drainQuietPeriod());
@@ -166,16 +161,6 @@ public final class SpillManager implements SpillControl.Pumps {
     @Override
     public Optional<SpillControl.Pump> pumpOf(Spill spill) {
         return Optional.ofNullable(pumps.get(spill.queue()));
-    }
-
-    @Override
-    public void onStarted(String queue) {
-        log.warn("the queue {} is not being consumed; AION buffers further kanban for it on disk", queue);
-    }
-
-    @Override
-    public void onEnded(Spill spill) {
-        log.info("{} has received all kanban from its disk buffer", spill.target());
     }
 
     /** Stops all pumps, so that another service broker can take over. */
@@ -225,7 +210,8 @@ public final class SpillManager implements SpillControl.Pumps {
      * for a full queue. Meanwhile the pump forwards all confirmed kanban.
      */
     @Override
-    public boolean cutOverOnceCaughtUp(SpillControl.Pump pump, Change cutOver) throws IOException, InterruptedException {
+    public boolean cutOverOnceCaughtUp(SpillControl.Pump pump, Change cutOver)
+            throws IOException, InterruptedException {
         Channel channel = mover.openChannel();
         try {
             // Declare an exclusive, non-durable queue with a generated name.

@@ -31,14 +31,9 @@ final class TopologyObserver {
     private final ManagementApi api;
     private final String encodedHost;
     private final SteadyClock clock;
-    private final Map<String, Instant> emptySince = new HashMap<>();
-    /** Since when each queue has been both empty and without bindings. */
-    private final Map<String, Instant> idleSince = new HashMap<>();
-
-    private final Map<String, Instant> firstSeenAt = new HashMap<>();
-
     private final Set<String> exchangesWithArgumentBindings = new HashSet<>();
     private Map<String, QueueLoad> loads = Map.of();
+    private Map<String, ObservedQueue> lastQueues = Map.of();
     private ObservedTopology lastObservation = new ObservedTopology(Map.of(), Map.of(), Set.of(), Map.of());
 
     TopologyObserver(ManagementApi api, String virtualHost, SteadyClock clock) {
@@ -96,9 +91,7 @@ final class TopologyObserver {
      */
     void reset() {
         loads = Map.of();
-        emptySince.clear();
-        idleSince.clear();
-        firstSeenAt.clear();
+        lastQueues = Map.of();
     }
 
     private Map<String, Exchange> readExchanges() throws IOException, InterruptedException {
@@ -137,10 +130,9 @@ final class TopologyObserver {
             String name = text(node, "name");
             // -1 means that RabbitMQ has not counted the queue yet.
             long messages = node.path("messages").asLong(-1);
-            Optional<Instant> emptyStart = trackSince(emptySince, name, messages == 0, now);
-            Optional<Instant> idleStart =
-                    trackSince(idleSince, name, messages == 0 && !boundQueues.contains(name), now);
-            Instant firstSeen = trackSince(firstSeenAt, name, true, now).orElse(now);
+            Optional<ObservedQueue> last = Optional.ofNullable(lastQueues.get(name));
+            Instant emptySince = last.flatMap(ObservedQueue::emptySince).orElse(now);
+            Instant idleSince = last.flatMap(ObservedQueue::idleSince).orElse(now);
             QueueLoad load = new QueueLoad(
                     Math.max(0, messages),
                     node.path("message_bytes_ready").asLong(0),
@@ -148,31 +140,18 @@ final class TopologyObserver {
                     node.path("message_stats").path("ack").asLong(0),
                     now);
             newLoads.put(name, load.withStallFrom(loads.getOrDefault(name, QueueLoad.NONE)));
-            queues.put(
-                    name,
-                    new ObservedQueue(
-                            new Queue(name, parseKind(node)),
-                            messages,
-                            node.path("consumers").asInt(0),
-                            emptyStart,
-                            idleStart,
-                            firstSeen));
+            ObservedQueue queue = new ObservedQueue(
+                    new Queue(name, parseKind(node)),
+                    messages,
+                    load.consumers(),
+                    Optional.of(emptySince).filter(_ -> messages == 0),
+                    Optional.of(idleSince).filter(_ -> messages == 0 && !boundQueues.contains(name)),
+                    last.map(ObservedQueue::firstSeenAt).orElse(now));
+            queues.put(name, queue);
         }
         loads = newLoads;
-        emptySince.keySet().retainAll(queues.keySet());
-        idleSince.keySet().retainAll(queues.keySet());
-        firstSeenAt.keySet().retainAll(queues.keySet());
+        lastQueues = queues;
         return queues;
-    }
-
-    /** Records and returns since when a condition has held for a queue, or empty if it does not hold now. */
-    private static Optional<Instant> trackSince(
-            Map<String, Instant> startTimes, String name, boolean condition, Instant now) {
-        if (!condition) {
-            startTimes.remove(name);
-            return Optional.empty();
-        }
-        return Optional.of(startTimes.computeIfAbsent(name, _ -> now));
     }
 
     private static QueueKind parseKind(JsonNode node) {

@@ -38,6 +38,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 import org.springframework.amqp.AmqpException;
 import org.springframework.amqp.rabbit.connection.CachingConnectionFactory;
 import org.springframework.amqp.rabbit.core.RabbitTemplate;
@@ -109,7 +110,8 @@ final class TopologyPasses implements TopologyEffects {
                 new TopologyExecutor(new RabbitTemplate(connectionFactory), api, mover, hostAddress.virtualHost());
         this.spills = new SpillManager(mover, address, settings, steadyClock, clock);
         PlanDelays delays = new PlanDelays(settings.drainQuietPeriod(), settings.newQueuePause());
-        this.step = new TopologyStep(this, spills, steadyClock::now, delays, settings.limits().queueBytes());
+        this.step = new TopologyStep(
+                this, spills, steadyClock::now, delays, settings.limits().queueBytes());
         this.upgradeFiles = new UpgradeFiles(settings.home().root());
         this.routes = new RoutesInPlace(new RoutesFile(settings.home()), steadyClock::now);
         this.payloadPolicies = new PayloadPolicies(settings.home().root());
@@ -206,7 +208,8 @@ final class TopologyPasses implements TopologyEffects {
         Optional<ServicesFile> file = state.fileOf(desired);
         for (int round = 0; round < MAX_ROUNDS && isDesired(desired) && mayAct(); round++) {
             // While idle, most rounds read only the queues. If that reveals work, run again with a full observation.
-            boolean isPartial = step.idleSchedule.canSkipRoutes() && state.status().inPlace();
+            boolean isPartial =
+                    step.idleSchedule.canSkipRoutes() && state.status().inPlace();
             ObservedTopology observed = isPartial ? observer.observeQueues() : observer.observe();
             if (executor.deleteLeaderlessQueues(observed)) {
                 step.idleSchedule.recordPoll(false);
@@ -241,7 +244,9 @@ final class TopologyPasses implements TopologyEffects {
     public CutOver announce(Topology desired, Plan plan, Map<String, String> detours) {
         // Record the new queues in the state before declaring them, so that no instance is started for them too early.
         state.setNewQueues(plan.newQueues());
-        CutOver cutOver = state.fileOf(desired).map(file -> recordRoutes(file, plan, detours)).orElseGet(routes::cutOver);
+        CutOver cutOver = state.fileOf(desired)
+                .map(file -> recordRoutes(file, plan, detours))
+                .orElseGet(routes::cutOver);
         nextPlanDueAt = Collections.min(List.of(plan.replanAt().orElse(Instant.MAX), cutOver.releaseAt()));
         return cutOver;
     }
@@ -260,8 +265,9 @@ final class TopologyPasses implements TopologyEffects {
     }
 
     @Override
-    public TopologyResult executePlan(Topology desired, List<TopologyAction> actions) throws IOException, InterruptedException {
-        TopologyResult result = executeAndLog("topology", actions, this::mayAct);
+    public TopologyResult executePlan(Topology desired, List<TopologyAction> actions)
+            throws IOException, InterruptedException {
+        TopologyResult result = execute("topology", actions, this::mayAct);
         if (mayAct()) {
             state.markDeclared(desired);
             routes.setWaitReasons(result.waitsBySender());
@@ -272,16 +278,10 @@ final class TopologyPasses implements TopologyEffects {
     @Override
     public TopologyResult execute(String purpose, List<TopologyAction> actions, BooleanSupplier mayAct)
             throws IOException, InterruptedException {
-        TopologyResult result = executeAndLog(purpose, actions, mayAct);
+        TopologyResult result = executor.execute(actions, mayAct);
         warningsByPurpose
                 .computeIfAbsent(purpose, _ -> new DeduplicatingLogger(TopologyReconciler.class, purpose))
                 .warn(result.faults());
-        return result;
-    }
-
-    private TopologyResult executeAndLog(String purpose, List<TopologyAction> actions, BooleanSupplier mayAct)
-            throws IOException, InterruptedException {
-        TopologyResult result = executor.execute(actions, mayAct);
         if (result.changeCount() > 0) {
             log.info("{}: {} changes: {}", purpose, result.changeCount(), PlanSummary.of(actions));
         }
@@ -290,7 +290,8 @@ final class TopologyPasses implements TopologyEffects {
 
     @Override
     public TopologyResult releaseHeld(ServicesFile file, Change bypass) throws IOException, InterruptedException {
-        KanbanMover.MoveDestination to = new CurrentRoutes(Names.UNROUTED, "", file, () -> mayAct() && reporter.refreshAlarm());
+        KanbanMover.MoveDestination to =
+                new CurrentRoutes(Names.UNROUTED, "", file, () -> mayAct() && reporter.refreshAlarm());
         KanbanMover.MoveResult moved = mover.move(Names.HOLD_QUEUE, to, false, bypass);
         List<String> reasons = moved.incompleteReason().isEmpty() ? List.of() : List.of(moved.incompleteReason());
         return new TopologyResult(moved.count(), List.of(), reasons, Map.of());
@@ -307,17 +308,21 @@ final class TopologyPasses implements TopologyEffects {
     }
 
     @Override
+    public void log(Level level, String text) {
+        log.atLevel(level).log("{}", text);
+    }
+
+    @Override
     public void alertRerouted(String service, String text) {
         log.warn("AION applies services.yml without waiting for {}. {}", service, text);
         new Notices(settings.home()).write("rerouted." + service, text);
     }
 
     @Override
-    public void report(Input input, Plan plan, TopologyResult result) {
+    public void report(Input input, Plan plan, List<String> holdWaits, TopologyResult result) {
         // Notify the listener after any change. The listener then checks the queues, and so finds kanban that arrived
         // before the activation hint of their queue was bound.
-        if (reporter.recordPass(plan, result, input.observed(), input.desired(), spills.report().spills())
-                || result.changeCount() > 0) {
+        if (reporter.recordPass(input, plan, holdWaits, result, spills.report().spills()) || result.changeCount() > 0) {
             changeListener.run();
         }
     }
@@ -334,7 +339,8 @@ final class TopologyPasses implements TopologyEffects {
     }
 
     /** Sends each held kanban along the current routes of its source. */
-    private record CurrentRoutes(String exchange, String routingKey, ServicesFile file, BooleanSupplier isBlocked) implements KanbanMover.MoveDestination {
+    private record CurrentRoutes(String exchange, String routingKey, ServicesFile file, BooleanSupplier isBlocked)
+            implements KanbanMover.MoveDestination {
 
         /**
          * Keeps waiting while RabbitMQ blocks publishers. If the move gave up, its retry might take a newer route, and

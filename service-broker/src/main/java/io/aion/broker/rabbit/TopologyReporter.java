@@ -1,9 +1,8 @@
 package io.aion.broker.rabbit;
 
-import io.aion.broker.topology.ObservedTopology;
-import io.aion.broker.topology.Topology;
 import io.aion.broker.topology.TopologyAction.Plan;
 import io.aion.broker.topology.TopologyEffects.TopologyResult;
+import io.aion.broker.topology.TopologyStep.Input;
 import io.aion.messaging.connection.BrokerConnection;
 import io.aion.spring.SpillFile;
 import java.io.IOException;
@@ -87,33 +86,33 @@ final class TopologyReporter {
      * changed.
      */
     boolean recordPass(
-            Plan plan,
-            TopologyResult result,
-            ObservedTopology observed,
-            Topology desired,
-            List<SpillFile.Spill> spills) {
+            Input input, Plan plan, List<String> holdWaits, TopologyResult result, List<SpillFile.Spill> spills) {
         List<String> errors = new ArrayList<>(plan.problems());
         errors.addAll(result.faults());
-        Map<String, QueueState> queues = QueueState.of(observed, plan.drainingQueues(), spills);
+        Map<String, QueueState> queues = QueueState.of(input.observed(), plan.drainingQueues(), spills);
         state.setQueues(queues);
-        warnings.warn(errors);
+        warnings.warn(plan.problems());
         TopologyStatus previousStatus = state.status();
         if (!previousStatus.reachable()) {
             log.info("RabbitMQ answers: {}", address);
         }
         List<String> pending = new ArrayList<>(plan.pendingChanges());
+        pending.addAll(holdWaits);
         pending.addAll(result.waitReasons());
         List<QueueState> draining =
                 queues.values().stream().filter(QueueState::draining).toList();
         // The lambda runs under the state's lock. It reports the topology as complete only if no newer services.yml has
         // arrived since this plan was made.
-        state.updateStatus(last -> TopologyStatus.afterPoll(
+        state.updateStatus(last -> new TopologyStatus(
                 clock.instant(),
-                desired == state.desired() && !plan.isUnfinished(),
+                true,
+                input.desired() == state.desired() && !plan.isUnfinished() && holdWaits.isEmpty(),
                 draining,
                 errors,
                 pending,
                 virtualHost.settingDifferences(),
+                ServerSettings.UNCHECKABLE_SETTINGS,
+                "",
                 alarm));
         return !state.status().hasSameStateAs(previousStatus);
     }

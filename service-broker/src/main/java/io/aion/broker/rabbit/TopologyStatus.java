@@ -49,28 +49,6 @@ public record TopologyStatus(
         settings = List.copyOf(settings);
     }
 
-    /** Creates the status after a successful poll. */
-    static TopologyStatus afterPoll(
-            Instant now,
-            boolean inPlace,
-            List<QueueState> draining,
-            List<String> refused,
-            List<String> pending,
-            List<String> settingDifferences,
-            String alarm) {
-        return new TopologyStatus(
-                now,
-                true,
-                inPlace,
-                draining,
-                refused,
-                pending,
-                settingDifferences,
-                ServerSettings.UNCHECKABLE_SETTINGS,
-                "",
-                alarm);
-    }
-
     /** Returns whether {@code reachable} and {@code inPlace}, the fields that listeners react to, are unchanged. */
     boolean hasSameStateAs(TopologyStatus previous) {
         return reachable == previous.reachable && inPlace == previous.inPlace;

@@ -67,8 +67,10 @@ public final class BatchGates {
      *
      * @return whether the topology must be observed again before any other change
      */
-    boolean reconcile(TopologyStep.Input input, ServicesFile file, Instant now) throws IOException, InterruptedException {
-        BatchPlan plan = new BatchPlan(file, input.desired(), input.observed(), name -> allowsBatches(name, input, now));
+    boolean reconcile(TopologyStep.Input input, ServicesFile file, Instant now)
+            throws IOException, InterruptedException {
+        BatchPlan plan =
+                new BatchPlan(file, input.desired(), input.observed(), name -> allowsBatches(name, input, now));
         List<TopologyAction> closeActions = plan.planRemovals();
         lastClosedAt = closeActions.isEmpty() && queuesWithBatches.isPresent() ? lastClosedAt : now;
         queuesWithBatches = Optional.of(BatchPlan.markedQueues(input.observed()));

@@ -198,12 +198,14 @@ public final class HoldPlan {
      */
     public static Optional<PublishTarget> releaseTarget(ServicesFile file, String exchange, String routingKey) {
         String name = Names.unescape(exchange.substring(exchange.indexOf('.') + 1));
-        Microservice source = file.microservice(name).orElse(file.servicesByFormerName().get(name));
+        Microservice source =
+                file.microservice(name).orElse(file.servicesByFormerName().get(name));
         OutputRoutingKey key = OutputRoutingKey.parse(routingKey).orElse(null);
         if (source == null || key == null) {
             return Optional.of(new PublishTarget(Names.UNROUTED, routingKey));
         }
-        String newKey = Names.afterKey(key.connectionKey(), InstanceNumbers.sameOrWrapped(key.number(), source.scale()));
+        String newKey =
+                Names.afterKey(key.connectionKey(), InstanceNumbers.sameOrWrapped(key.number(), source.scale()));
         return InstanceRoutes.of(file).endsFlow(source.name(), key.connectionKey())
                 ? Optional.empty()
                 : Optional.of(new PublishTarget(Names.routeExchange(source.name()), newKey));

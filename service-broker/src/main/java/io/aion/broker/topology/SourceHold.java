@@ -94,7 +94,8 @@ final class SourceHold {
     /** Whether the last release stopped before it had sent on all held kanban. */
     private boolean isPartlyReleased;
 
-    SourceHold(TopologyEffects effects, BypassedBacklogs bypassedBacklogs, InstantSource clock, Duration newQueuePause) {
+    SourceHold(
+            TopologyEffects effects, BypassedBacklogs bypassedBacklogs, InstantSource clock, Duration newQueuePause) {
         this.effects = effects;
         this.bypassedBacklogs = bypassedBacklogs;
         this.clock = clock;
@@ -192,11 +193,7 @@ final class SourceHold {
      * @param areRoutesPending whether the routes on RabbitMQ still differ from those in the file
      * @param rulesUpdated whether the rules have adopted the current file
      */
-    boolean release(
-            HoldPlan plan,
-            boolean areRoutesPending,
-            BooleanSupplier rulesUpdated,
-            ServicesFile file)
+    boolean release(HoldPlan plan, boolean areRoutesPending, BooleanSupplier rulesUpdated, ServicesFile file)
             throws IOException, InterruptedException {
         // Without a queue of held kanban or a backlog that waits for the new routes, only the cleanup remains.
         if (!plan.hasHoldQueue() && !bypassedBacklogs.isWaitingForRoutes()) {

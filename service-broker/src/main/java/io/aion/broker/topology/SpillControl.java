@@ -10,6 +10,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.slf4j.event.Level;
 
 /**
  * Starts, advances and ends a {@linkplain SpillPlan spill} (a disk buffer) for each stalled receiver. Each step gets a
@@ -22,20 +23,20 @@ public final class SpillControl {
 
     /** Moves the kanban of one spill from its intake queue to its packs, and from both to the receiver's queue. */
     public interface Pump {
-    /** Returns whether there are no packs and the pump has recently forwarded everything. */
-boolean isEmpty();
+        /** Returns whether there are no packs and the pump has recently forwarded everything. */
+        boolean isEmpty();
 
-    /**
-     * Returns whether there are no packs and the pump was recently less than one pack behind. This is a weaker test
-     * than {@link #isEmpty}, which may never be true with a continuous sender.
-     */
-boolean isKeepingUp();
+        /**
+         * Returns whether there are no packs and the pump was recently less than one pack behind. This is a weaker test
+         * than {@link #isEmpty}, which may never be true with a continuous sender.
+         */
+        boolean isKeepingUp();
 
-    /**
-     * Waits until all kanban routed to the intake before this call are in the receiver's queue. Returns {@code false}
-     * on timeout.
-     */
-boolean awaitCaughtUp(Duration timeout) throws InterruptedException;
+        /**
+         * Waits until all kanban routed to the intake before this call are in the receiver's queue. Returns {@code false}
+         * on timeout.
+         */
+        boolean awaitCaughtUp(Duration timeout) throws InterruptedException;
     }
 
     /** The effects of spills, apart from changes of the topology. */
@@ -54,12 +55,6 @@ boolean awaitCaughtUp(Duration timeout) throws InterruptedException;
 
         /** Makes the senders wait, and applies the change if the pump then forwards all their kanban in time. Returns whether it did. */
         boolean cutOverOnceCaughtUp(Pump pump, Change cutOver) throws IOException, InterruptedException;
-
-        /** Tells the operator that a spill has started. */
-        void onStarted(String queue);
-
-        /** Tells the operator that a spill has ended. */
-        void onEnded(Spill spill);
     }
 
     private final TopologyEffects effects;
@@ -103,7 +98,9 @@ boolean awaitCaughtUp(Duration timeout) throws InterruptedException;
         }
         for (String queue : loads.keySet()) {
             if (observed.needsSpill(queue) && execute(plan.planStart(queue))) {
-                pumps.onStarted(queue);
+                effects.log(
+                        Level.WARN,
+                        "the queue " + queue + " is not being consumed; AION buffers further kanban for it on disk");
                 return true;
             }
         }
@@ -116,7 +113,8 @@ boolean awaitCaughtUp(Duration timeout) throws InterruptedException;
      */
     private boolean advance(Spill spill, SpillObservation observed) throws IOException, InterruptedException {
         SpillPlan plan = observed.plan();
-        if (!(pumps.pumpOf(spill).orElse(null) instanceof Pump pump) || !plan.planMissingQueues(spill).isEmpty()) {
+        if (!(pumps.pumpOf(spill).orElse(null) instanceof Pump pump)
+                || !plan.planMissingQueues(spill).isEmpty()) {
             return execute(plan.planMissingQueues(spill));
         }
         if (observed.needsSpill(spill.target())) {
@@ -138,7 +136,7 @@ boolean awaitCaughtUp(Duration timeout) throws InterruptedException;
         // of packs.
         boolean isIntakeDeleted = execute(deletions.subList(0, 1));
         if (isIntakeDeleted && execute(deletions.subList(1, 2))) {
-            pumps.onEnded(spill);
+            effects.log(Level.INFO, spill.target() + " has received all kanban from its disk buffer");
         }
         return isIntakeDeleted;
     }
@@ -160,6 +158,7 @@ boolean awaitCaughtUp(Duration timeout) throws InterruptedException;
 
     /** Executes the actions, and returns whether there were any and all of them took effect. */
     private boolean execute(List<TopologyAction> actions) throws IOException, InterruptedException {
-        return !actions.isEmpty() && effects.execute("spill", actions, effects::mayAct).changeCount() == actions.size();
+        return !actions.isEmpty()
+                && effects.execute("spill", actions, effects::mayAct).changeCount() == actions.size();
     }
 }

@@ -23,7 +23,15 @@ import java.util.function.Predicate;
  * @param stuckQueues the queues whose instance is stuck or reports an outage
  * @param mayHavePayloads tests whether the kanban of a queue may refer to many payload files
  */
-public record SpillObservation(SpillPlan plan, ServicesFile file, Map<String, QueueLoad> loads, long remainingBytes, long queueBytes, Instant stalledSince, Set<String> stuckQueues, Predicate<String> mayHavePayloads) {
+public record SpillObservation(
+        SpillPlan plan,
+        ServicesFile file,
+        Map<String, QueueLoad> loads,
+        long remainingBytes,
+        long queueBytes,
+        Instant stalledSince,
+        Set<String> stuckQueues,
+        Predicate<String> mayHavePayloads) {
 
     /** What the pump does with kanban that the receiver can't take yet. */
     public enum SurplusPolicy {
@@ -88,7 +96,9 @@ public record SpillObservation(SpillPlan plan, ServicesFile file, Map<String, Qu
      */
     public boolean isStalled(String queue) {
         return hasNoProgress(queue)
-                && (load(queue).consumers() == 0 || stuckQueues.contains(queue) || !Names.deviceOf(queue).isEmpty());
+                && (load(queue).consumers() == 0
+                        || stuckQueues.contains(queue)
+                        || !Names.deviceOf(queue).isEmpty());
     }
 
     /** Returns whether a receiver has had kanban for a while, and has acknowledged none. */

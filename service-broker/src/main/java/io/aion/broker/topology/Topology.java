@@ -68,7 +68,8 @@ public record Topology(
             String bridge = Names.toQueue(rule.service(), rule.number());
             if (observed.queues().get(bridge) instanceof ObservedQueue existing && Ownership.owns(existing.queue())) {
                 allQueues.put(bridge, existing.queue());
-                allPolicies.compute(Policy.PREFIX + bridge, (name, _) -> observed.policies().get(name));
+                allPolicies.compute(
+                        Policy.PREFIX + bridge, (name, _) -> observed.policies().get(name));
             }
         }
         return new Topology(exchanges, allQueues, bindings, allPolicies, successors, ruleQueues);

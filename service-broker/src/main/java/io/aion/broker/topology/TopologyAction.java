@@ -4,7 +4,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** One change of the RabbitMQ topology. */
 public sealed interface TopologyAction {
@@ -112,18 +111,6 @@ public sealed interface TopologyAction {
         public boolean changesRoutes() {
             return !newQueues.isEmpty()
                     || actions.stream().anyMatch(action -> isAddition(action) || action instanceof Unbind);
-        }
-
-        /** Returns a copy with additional changes in progress. */
-        public Plan withPendingChanges(List<String> additional) {
-            return new Plan(
-                    actions,
-                    drainingQueues,
-                    problems,
-                    newQueues,
-                    unroutedSenders,
-                    Stream.concat(pendingChanges.stream(), additional.stream()).toList(),
-                    replanAt);
         }
 
         /**

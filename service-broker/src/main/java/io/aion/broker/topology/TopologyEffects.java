@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import org.slf4j.event.Level;
 
 /**
  * All that a {@link TopologyStep} does to RabbitMQ and to the rest of AION. A simulation replaces these effects, and so
@@ -74,9 +75,12 @@ public interface TopologyEffects {
      */
     boolean allowsBatchesFrom(String exchange);
 
+    /** Tells the operator about an event. */
+    void log(Level level, String text);
+
     /** Raises the health alert {@code rerouted} for a microservice. */
     void alertRerouted(String service, String text);
 
-    /** Publishes the status at the end of a step. */
-    void report(TopologyStep.Input input, Plan plan, TopologyResult result);
+    /** Publishes the status at the end of a step. {@code holdWaits} describes a moved edge in progress. */
+    void report(TopologyStep.Input input, Plan plan, List<String> holdWaits, TopologyResult result);
 }

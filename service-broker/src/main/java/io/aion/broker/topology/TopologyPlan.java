@@ -237,7 +237,8 @@ public final class TopologyPlan {
     private boolean matchesLeftoverQueue(Policy policy) {
         try {
             Pattern pattern = Pattern.compile(policy.pattern());
-            return drainState.drainingQueues().stream().anyMatch(name -> pattern.matcher(name).find());
+            return drainState.drainingQueues().stream()
+                    .anyMatch(name -> pattern.matcher(name).find());
         } catch (PatternSyntaxException e) {
             return true; // AION did not write this pattern, so keep the policy
         }

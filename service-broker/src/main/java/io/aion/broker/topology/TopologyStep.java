@@ -1,5 +1,6 @@
 package io.aion.broker.topology;
 
+import io.aion.broker.topology.SpillPlan.Spill;
 import io.aion.broker.topology.TopologyAction.Move;
 import io.aion.broker.topology.TopologyAction.Plan;
 import io.aion.broker.topology.TopologyEffects.TopologyResult;
@@ -33,7 +34,13 @@ public final class TopologyStep {
      * @param isPartial whether only the queues were read anew. The step then changes no route
      * @param isBlocked whether RabbitMQ is blocking all publishers
      */
-    public record Input(Optional<ServicesFile> file, Topology desired, ObservedTopology observed, Map<String, QueueLoad> loads, boolean isPartial, boolean isBlocked) {}
+    public record Input(
+            Optional<ServicesFile> file,
+            Topology desired,
+            ObservedTopology observed,
+            Map<String, QueueLoad> loads,
+            boolean isPartial,
+            boolean isBlocked) {}
 
     /** What the pass does after a step. */
     public enum Next {
@@ -64,7 +71,12 @@ public final class TopologyStep {
     private volatile BooleanSupplier rulesUpdated = () -> false;
 
     /** Creates the step of a service broker that has just started. {@code queueBytes} is the size limit of a queue. */
-    public TopologyStep(TopologyEffects effects, SpillControl.Pumps pumps, InstantSource clock, PlanDelays delays, long queueBytes) {
+    public TopologyStep(
+            TopologyEffects effects,
+            SpillControl.Pumps pumps,
+            InstantSource clock,
+            PlanDelays delays,
+            long queueBytes) {
         this.effects = effects;
         this.clock = clock;
         this.delays = delays;
@@ -100,14 +112,16 @@ public final class TopologyStep {
     public Next run(Input input) throws IOException, InterruptedException {
         Topology desired = input.desired();
         if (input.file().isPresent()
-                && (!effects.isDesired(desired) || batchGates.reconcile(input, input.file().get(), clock.instant()))) {
+                && (!effects.isDesired(desired)
+                        || batchGates.reconcile(input, input.file().get(), clock.instant()))) {
             idleSchedule.recordPoll(false);
             return Next.REPEAT;
         }
         // Holds and spills reroute kanban temporarily. Adjust the inputs of the plan, so that the plan does not undo
         // those routes.
         HoldPlan holdPlan = new HoldPlan(input.observed());
-        SpillPlan spillPlan = new SpillPlan(desired, input.observed(), clock.instant().minus(delays.newQueueDelay()));
+        SpillPlan spillPlan =
+                new SpillPlan(desired, input.observed(), clock.instant().minus(delays.newQueueDelay()));
         Topology adjusted = spillPlan.adjustedTopology().withShortQueues(spills.shortQueues());
         Plan fullPlan = TopologyPlan.plan(adjusted, holdPlan.observedWithoutHold(desired), clock.instant(), delays);
         Plan plan = input.file().isEmpty() ? fullPlan.withoutRemovals() : fullPlan;
@@ -129,7 +143,7 @@ public final class TopologyStep {
         if (currentFile(input).orElse(null) instanceof ServicesFile file) {
             hasChanged |= spills.reconcile(spillPlan, file, input.loads(), !hasChanged && !plan.changesRoutes());
         }
-        effects.report(input, plan.withPendingChanges(sourceHold.describePending()), result);
+        effects.report(input, plan, sourceHold.describePending(), result);
         // Stop after a queue with a consumer was deleted, and leave the rest to the next resync: RabbitMQ 3.10 does not
         // notify the consumer if its queue is recreated immediately.
         return hasChanged && !plan.replacesConsumedQueue() ? Next.REPEAT : Next.END;
@@ -144,20 +158,29 @@ public final class TopologyStep {
     private boolean hasRoom(Input input) {
         return !input.isBlocked()
                 && input.loads().entrySet().stream()
-                        .noneMatch(queue -> queue.getValue().isHalfFull(queueBytes) && Ownership.hasReader(queue.getKey()));
+                        .noneMatch(queue ->
+                                queue.getValue().isHalfFull(queueBytes) && Ownership.hasReader(queue.getKey()));
     }
 
     /**
-     * Returns the queues from which kanban are yet to be moved, each with the receiving microservice. Spills are
-     * published on their own.
+     * Returns the queues from which kanban are yet to be moved, each with the receiving microservice. An empty name
+     * stands for any microservice.
      */
     private static Map<String, String> detours(Input input, SpillPlan spillPlan, boolean isMoving) {
         Map<String, String> detours = new HashMap<>(isMoving ? Map.of(Names.HOLD_QUEUE, "") : Map.of());
         // A replaced queue keeps its reader, so the detour is its second queue.
         for (Move move : QueueMigration.of(input.desired(), input.observed()).moves()) {
-            detours.put(move.leaveToReader() ? move.to() : move.from(), Ownership.serviceOf(move.to()).orElseThrow());
+            detours.put(
+                    move.leaveToReader() ? move.to() : move.from(),
+                    Ownership.serviceOf(move.to()).orElseThrow());
         }
-        spillPlan.spills().forEach(spill -> detours.remove(spill.intakeQueue()));
+        for (Spill spill : spillPlan.spills()) {
+            // The kanban for another device reach no local rule.
+            if (Names.deviceOf(spill.queue()).isEmpty()) {
+                String service = Names.instanceOf(spill.target()).service();
+                detours.putAll(Map.of(spill.intakeQueue(), service, spill.packQueue(), service));
+            }
+        }
         return detours;
     }
 

@@ -129,8 +129,10 @@ final class EditSimulation implements PendingFile {
                 && broker != null
                 && broker.isSettled
                 && instances.areCurrent()
-                && rabbit.queues.keySet().stream().allMatch(queue -> rabbit.content(queue).isEmpty()
-                        && !queue.equals(Names.HOLD_QUEUE) && Names.queueOfSpill(queue).isEmpty())
+                && rabbit.queues.keySet().stream()
+                        .allMatch(queue -> rabbit.content(queue).isEmpty()
+                                && !queue.equals(Names.HOLD_QUEUE)
+                                && Names.queueOfSpill(queue).isEmpty())
                 && rabbit.exchanges.keySet().stream().noneMatch(name -> name.startsWith(Names.HOLD_PREFIX));
     }
 
@@ -170,9 +172,12 @@ final class EditSimulation implements PendingFile {
             drainRemovedQueues();
         }
         instances.stalled = rabbit.now.isAfter(stallStart) && rabbit.now.isBefore(stallEnd) ? stalled : 0;
-        instances.isSourceActive = editsLeft > 0 || pending.isPresent() || rabbit.now.isBefore(lastChangeAt.plusSeconds(15));
+        instances.isSourceActive =
+                editsLeft > 0 || pending.isPresent() || rabbit.now.isBefore(lastChangeAt.plusSeconds(15));
         rabbit.full.clear();
-        rabbit.queues.keySet().stream().filter(queue -> rabbit.content(queue).size() > 20).forEach(rabbit.full::add);
+        rabbit.queues.keySet().stream()
+                .filter(queue -> rabbit.content(queue).size() > 20)
+                .forEach(rabbit.full::add);
         work();
     }
 
@@ -207,7 +212,9 @@ final class EditSimulation implements PendingFile {
     void onRerouted(String text) {
         trace(text);
         situations.add("rerouted");
-        rabbit.queues.keySet().forEach(queue -> rabbit.content(queue).forEach(message -> ledger.excuse(message.kanban())));
+        rabbit.queues
+                .keySet()
+                .forEach(queue -> rabbit.content(queue).forEach(message -> ledger.excuse(message.kanban())));
     }
 
     private void edit() {
@@ -234,7 +241,8 @@ final class EditSimulation implements PendingFile {
     }
 
     @Override
-    public void updateQueueState(Set<MovedEdges.Rejection> newRejections, Map<String, MovedEdges.BacklogReason> newBacklogs) {
+    public void updateQueueState(
+            Set<MovedEdges.Rejection> newRejections, Map<String, MovedEdges.BacklogReason> newBacklogs) {
         rejections = newRejections;
         backlogs = newBacklogs;
     }
@@ -255,7 +263,7 @@ final class EditSimulation implements PendingFile {
         Objects.requireNonNull(broker).setDesired(file);
     }
 
-    private void trace(Object event) {
+    void trace(Object event) {
         if (IS_VERBOSE) {
             System.out.println(rabbit.now + " " + event);
         }

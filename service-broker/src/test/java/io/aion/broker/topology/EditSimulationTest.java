@@ -23,7 +23,9 @@ class EditSimulationTest {
     void editsTakeEffectAndLoseNoKanbanInTenThousandRuns(@TempDir Path folder) {
         Map<String, Integer> runsBySituation = simulate(10_000, folder);
 
-        assertThat(runsBySituation).hasSize(6).allSatisfy((_, runs) -> assertThat(runs).isGreaterThan(20));
+        assertThat(runsBySituation)
+                .hasSize(6)
+                .allSatisfy((_, runs) -> assertThat(runs).isGreaterThan(20));
     }
 
     /** Returns how many runs have met each situation. */

@@ -116,7 +116,8 @@ public final class Files {
         return changed(service, service.fast(), service.renamedFrom(), template.readyMade());
     }
 
-    private static Microservice changed(Microservice service, boolean fast, String from, Optional<ReadyMade> readyMade) {
+    private static Microservice changed(
+            Microservice service, boolean fast, String from, Optional<ReadyMade> readyMade) {
         return new Microservice(
                 service.name(),
                 service.command(),

@@ -16,17 +16,14 @@ final class KanbanLedger {
 
     /** A kanban of the source with all that follows from it. */
     static final class Flow {
-        private final int firstVersion;
         private final Set<Character> reached = new TreeSet<>(Set.of(RandomEdits.SOURCE));
+        private int firstVersion = Integer.MAX_VALUE;
         private int lastVersion;
         private boolean isExcused;
-
-        private Flow(int version) {
-            firstVersion = version;
-        }
     }
 
-    /** One output. It may take the routes of any version from its sender's own to the one in effect when it is routed. */
+    /** One output. It may take the routes of any version from its sender's own, or {@link #routedVersion} if that is older,
+     * to the one in effect when it is routed. */
     static final class Sent {
         final Flow flow;
         private final String description;
@@ -51,18 +48,19 @@ final class KanbanLedger {
     /** The files that have taken effect, in order. */
     final List<ServicesFile> versions = new ArrayList<>();
 
+    /** The latest version whose routes RabbitMQ has had in full. */
+    int routedVersion;
+
     private final List<Sent> sent = new ArrayList<>();
 
     int version() {
         return versions.size() - 1;
     }
 
-    Flow newFlow(int senderVersion) {
-        return new Flow(senderVersion);
-    }
-
     Sent send(Flow flow, Names.Instance sender, int senderVersion, Instant now) {
-        Sent kanban = new Sent(flow, sender.service().charAt(0), senderVersion, "the kanban of " + sender + " at " + now);
+        int oldest = Math.min(senderVersion, routedVersion);
+        flow.firstVersion = Math.min(flow.firstVersion, oldest);
+        Sent kanban = new Sent(flow, sender.service().charAt(0), oldest, "the kanban of " + sender + " at " + now);
         sent.add(kanban);
         route(kanban);
         return kanban;
@@ -90,10 +88,12 @@ final class KanbanLedger {
      */
     void checkNothingIsLost() {
         for (Sent kanban : sent) {
-            check(versions.subList(kanban.firstVersion, kanban.lastVersion + 1).stream()
+            check(
+                    versions.subList(kanban.firstVersion, kanban.lastVersion + 1).stream()
                             .flatMap(file -> RandomEdits.targetsOf(file, kanban.sender).stream())
                             .anyMatch(kanban.receivers::containsAll),
-                    "lost: %s", kanban + " has reached only " + kanban.receivers);
+                    "lost: %s",
+                    kanban + " has reached only " + kanban.receivers);
             Flow flow = kanban.flow;
             if (kanban.sender == RandomEdits.SOURCE && !flow.isExcused && flow.lastVersion - flow.firstVersion <= 1) {
                 Set<Character> missed = idsOf(flow.firstVersion);

@@ -25,7 +25,8 @@ final class RandomEdits {
     static final char SOURCE = 'a';
 
     private static final char LAST = 'e';
-    private static final ServicesFile TEMPLATES = ServicesParser.parse("""
+    private static final ServicesFile TEMPLATES =
+            ServicesParser.parse("""
             microservices:
               connector:
                 readyMade: {modbus: {machines: {a: {host: 127.0.0.1}}, read: {n: holding 0}}}
@@ -34,7 +35,8 @@ final class RandomEdits {
             """.getBytes(UTF_8), "").file().orElseThrow();
 
     /** A microservice. {@code isBuiltIn} makes the source a connector that sends batches, and any other a rule. */
-    private record Node(int renames, int scale, boolean isBuiltIn, boolean fast, boolean multiple, Set<Character> next) {
+    private record Node(
+            int renames, int scale, boolean isBuiltIn, boolean fast, boolean multiple, Set<Character> next) {
         Node withNext(Set<Character> targets) {
             return new Node(renames, scale, isBuiltIn, fast, multiple, targets);
         }
@@ -69,18 +71,24 @@ final class RandomEdits {
 
     private void change(Map<Character, Node> edited, char id) {
         Node node = Objects.requireNonNull(edited.get(id));
-        int kind = random.nextInt(10);
-        edited.put(id, new Node(
-                kind == 0 ? ++renameCount : node.renames(),
-                kind == 1 ? 3 - node.scale() : node.scale(),
-                node.isBuiltIn() != (kind == 2 || kind == 3),
-                node.fast() != (kind == 4),
-                node.multiple() != (kind == 5),
-                kind == 6 || kind == 7 ? targets(id) : node.next()));
+        int kind = random.nextInt(14);
+        edited.put(
+                id,
+                new Node(
+                        kind == 0 ? ++renameCount : node.renames(),
+                        kind == 1 ? 3 - node.scale() : node.scale(),
+                        node.isBuiltIn() != (kind == 2 || kind == 3),
+                        node.fast() != (kind == 4),
+                        node.multiple() != (kind == 5),
+                        kind == 6 || kind == 7 ? targets(id) : node.next()));
         if (kind >= 8 && !node.next().isEmpty()) {
             // Moves an edge to another sender.
-            char target = List.copyOf(node.next()).get(random.nextInt(node.next().size()));
-            char sender = (char) random.nextInt(SOURCE, target);
+            char target =
+                    List.copyOf(node.next()).get(random.nextInt(node.next().size()));
+            List<Character> senders = reachable(edited).stream()
+                    .filter(other -> other < target && other != id)
+                    .toList();
+            char sender = senders.isEmpty() ? id : senders.get(random.nextInt(senders.size()));
             Set<Character> rest = new TreeSet<>(node.next());
             rest.remove(target);
             edited.put(id, node.withNext(rest));
@@ -89,13 +97,12 @@ final class RandomEdits {
                 more.add(target);
                 return other.withNext(more);
             });
-            edited.computeIfPresent(SOURCE, (_, source) -> source.next().isEmpty() ? source.withNext(Set.of(target)) : source);
         }
     }
 
     private Set<Character> targets(char id) {
         Set<Character> targets = new TreeSet<>();
-        for (int count = random.nextInt(id == SOURCE ? 1 : 0, 3); count > 0 && id < LAST; count--) {
+        for (int count = random.nextInt(id <= 'b' ? 1 : 0, 3); count > 0 && id < LAST; count--) {
             targets.add((char) random.nextInt(id + 1, Math.min(id + 3, LAST) + 1));
         }
         return targets;
@@ -109,18 +116,29 @@ final class RandomEdits {
 
     /** Returns the file as a user writes it who edits the given one. */
     ServicesFile file(ServicesFile running) {
-        return Files.file(reachable(nodes).stream().map(id -> service(id, running)).toArray(Microservice[]::new))
+        return Files.file(reachable(nodes).stream()
+                        .map(id -> service(id, running))
+                        .toArray(Microservice[]::new))
                 .withRenamesOf(running);
     }
 
     private Microservice service(char id, ServicesFile running) {
         Node node = Objects.requireNonNull(nodes.get(id));
-        List<Next> next = node.next().stream().map(target -> Files.to(name(target))).toList();
+        List<Next> next =
+                node.next().stream().map(target -> Files.to(name(target))).toList();
         boolean isProgram = id != SOURCE && !node.isBuiltIn();
-        Microservice service = Files.service(name(id), node.scale(), true, true, isProgram && node.multiple(), id == SOURCE,
+        Microservice service = Files.service(
+                name(id),
+                node.scale(),
+                true,
+                true,
+                isProgram && node.multiple(),
+                id == SOURCE,
                 next.isEmpty() ? Map.of() : Map.of("default", next));
         if (node.isBuiltIn()) {
-            service = Files.builtIn(service, TEMPLATES.microservice(id == SOURCE ? "connector" : "rule").orElseThrow());
+            service = Files.builtIn(
+                    service,
+                    TEMPLATES.microservice(id == SOURCE ? "connector" : "rule").orElseThrow());
         }
         for (String former : running.microservices().keySet()) {
             if (former.charAt(0) == id && !former.equals(name(id))) {

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.slf4j.event.Level;
 
 /** One life of a service broker: the real {@link TopologyStep}, with its effects on a {@link SimulatedRabbit}. */
 final class SimulatedBroker implements TopologyEffects {
@@ -59,14 +60,20 @@ final class SimulatedBroker implements TopologyEffects {
         boolean isPartial = step.idleSchedule.canSkipRoutes() && isInPlace;
         isSettled = false;
         ObservedTopology observed = rabbit.observe();
-        return step.run(new Input(Optional.of(file), desired, observed, rabbit.loads(), isPartial, false));
+        TopologyStep.Next next =
+                step.run(new Input(Optional.of(file), desired, observed, rabbit.loads(), isPartial, false));
+        isSettled &= next == TopologyStep.Next.END;
+        return next;
     }
 
     /** Starts the instances that may start, and runs the pumps. */
     void work() {
         simulation.instances.reconcile(
                 service -> routes.routes.has(file, service) && !routes.routes.waitsForSenders(service.name()),
-                queue -> step.batchGates.queuesWithBatches().map(marked -> marked.contains(queue)).orElse(true));
+                queue -> step.batchGates
+                        .queuesWithBatches()
+                        .map(marked -> marked.contains(queue))
+                        .orElse(true));
         pumps.work();
     }
 
@@ -83,6 +90,9 @@ final class SimulatedBroker implements TopologyEffects {
     @Override
     public CutOver announce(Topology topology, Plan plan, Map<String, String> detours) {
         rabbit.detours = detours;
+        if (isDesired(topology) && plan.unroutedSenders().isEmpty()) {
+            simulation.ledger.routedVersion = simulation.ledger.version();
+        }
         return isDesired(topology) ? routes.record(file, plan, detours) : routes.cutOver();
     }
 
@@ -125,13 +135,18 @@ final class SimulatedBroker implements TopologyEffects {
     }
 
     @Override
+    public void log(Level level, String text) {
+        simulation.trace(text);
+    }
+
+    @Override
     public void alertRerouted(String service, String text) {
         simulation.onRerouted(text);
     }
 
     @Override
-    public void report(Input input, Plan plan, TopologyResult result) {
-        isInPlace = isDesired(input.desired()) && !plan.isUnfinished();
+    public void report(Input input, Plan plan, List<String> holdWaits, TopologyResult result) {
+        isInPlace = isDesired(input.desired()) && !plan.isUnfinished() && holdWaits.isEmpty();
         isSettled = isInPlace && plan.isEmpty();
     }
 }

@@ -65,7 +65,8 @@ final class SimulatedInstances {
             if (run.version == ledger.version()) {
                 return false;
             }
-            Optional<Microservice> wanted = file.microservice(instance.service()).filter(one -> instance.number() <= one.scale());
+            Optional<Microservice> wanted =
+                    file.microservice(instance.service()).filter(one -> instance.number() <= one.scale());
             return wanted.map(service -> service.isRule() != run.service.isRule())
                     .orElseGet(() -> formerNames.contains(instance.service())
                             || !run.service.hasQueue()
@@ -75,7 +76,9 @@ final class SimulatedInstances {
             for (int number = 1; number <= service.scale(); number++) {
                 Instance instance = new Instance(service.name(), number);
                 boolean isCurrent = runs.get(instance) instanceof Run run && run.version == ledger.version();
-                if (!isCurrent && (service.acceptsBatches() || !mayHoldBatches.test(queueOf(instance))) && hasRoutes.test(service)) {
+                if (!isCurrent
+                        && (service.acceptsBatches() || !mayHoldBatches.test(queueOf(instance)))
+                        && hasRoutes.test(service)) {
                     runs.put(instance, new Run(service, ledger.version(), rabbit.now));
                 }
             }
@@ -89,10 +92,12 @@ final class SimulatedInstances {
         runs.forEach((instance, run) -> {
             String queue = queueOf(instance);
             if (!run.service.hasQueue() && isSourceActive && random.nextInt(2 * run.service.scale()) == 0) {
-                send(instance, run, ledger.newFlow(run.version));
+                send(instance, run, new KanbanLedger.Flow());
             }
             run.busyAt = rabbit.content(queue).isEmpty() ? run.busyAt : rabbit.now;
-            for (int count = isStalled(run) ? 0 : random.nextInt(5); count > 0 && !rabbit.content(queue).isEmpty(); count--) {
+            for (int count = isStalled(run) ? 0 : random.nextInt(5);
+                    count > 0 && !rabbit.content(queue).isEmpty();
+                    count--) {
                 Message input = rabbit.take(queue);
                 check(!input.isBatch() || run.service.acceptsBatches(), "the program %s got a batch", instance);
                 ledger.receive(input.kanban(), instance.service());
@@ -107,7 +112,8 @@ final class SimulatedInstances {
         Message batch = new Message(ledger.send(flow, sender, run.version, rabbit.now), true, exchange, key);
         String batchKey = Names.afterKey(sender.service(), sender.number());
         // RabbitMQ returns a batch whose gate is closed.
-        if (!run.service.sendsBatches() || rabbit.publish(Names.BATCH_EXCHANGE, batchKey, batch).isEmpty()) {
+        if (!run.service.sendsBatches()
+                || rabbit.publish(Names.BATCH_EXCHANGE, batchKey, batch).isEmpty()) {
             check(!rabbit.publish(exchange, key, batch.unpacked()).isEmpty(), "no route: %s", batch);
         }
     }
@@ -130,7 +136,16 @@ final class SimulatedInstances {
         return runs.entrySet().stream()
                 .filter(run -> isStuck && isStalled(run.getValue()))
                 .map(Map.Entry::getKey)
-                .map(one -> new StuckQueue(one.service(), one.number(), 0, 0, rabbit.content(queueOf(one)).size(), 0, "", "", ""))
+                .map(one -> new StuckQueue(
+                        one.service(),
+                        one.number(),
+                        0,
+                        0,
+                        rabbit.content(queueOf(one)).size(),
+                        0,
+                        "",
+                        "",
+                        ""))
                 .toList();
     }
 
@@ -145,7 +160,10 @@ final class SimulatedInstances {
     /** Returns whether exactly the instances of the latest file run, and all of them on that file. */
     boolean areCurrent() {
         return runs.values().stream().allMatch(run -> run.version == ledger.version())
-                && runs.size() == ledger.versions.getLast().microservices().values().stream().mapToInt(Microservice::scale).sum();
+                && runs.size()
+                        == ledger.versions.getLast().microservices().values().stream()
+                                .mapToInt(Microservice::scale)
+                                .sum();
     }
 
     private static String queueOf(Instance instance) {

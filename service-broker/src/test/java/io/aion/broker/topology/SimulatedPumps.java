@@ -36,11 +36,14 @@ final class SimulatedPumps implements SpillControl.Pumps {
         void work() {
             String target = instructions.target();
             for (String from : List.of(spill.packQueue(), spill.intakeQueue())) {
-                while (rabbit.queues.containsKey(target) && rabbit.content(target).size() < 8 && !rabbit.content(from).isEmpty()) {
+                while (rabbit.queues.containsKey(target)
+                        && rabbit.content(target).size() < 8
+                        && !rabbit.content(from).isEmpty()) {
                     rabbit.enqueue(target, rabbit.take(from).unpacked());
                 }
             }
-            while (instructions.surplusPolicy() == SurplusPolicy.PACK && rabbit.content(spill.intakeQueue()).size() > 4) {
+            while (instructions.surplusPolicy() == SurplusPolicy.PACK
+                    && rabbit.content(spill.intakeQueue()).size() > 4) {
                 rabbit.enqueue(spill.packQueue(), rabbit.take(spill.intakeQueue()));
             }
         }
@@ -52,7 +55,8 @@ final class SimulatedPumps implements SpillControl.Pumps {
 
         @Override
         public boolean isKeepingUp() {
-            return rabbit.content(spill.packQueue()).isEmpty() && rabbit.content(spill.intakeQueue()).size() < 4;
+            return rabbit.content(spill.packQueue()).isEmpty()
+                    && rabbit.content(spill.intakeQueue()).size() < 4;
         }
 
         @Override
@@ -81,13 +85,17 @@ final class SimulatedPumps implements SpillControl.Pumps {
                 .map(queue -> Names.beforeQueue(queue.service(), queue.number()))
                 .collect(Collectors.toSet());
         Instant since = rabbit.now.minus(SimulatedBroker.DELAYS.drainQuietPeriod());
-        return new SpillObservation(plan, file, loads, Long.MAX_VALUE, Files.LIMITS.queueBytes(), since, stuck, _ -> false);
+        return new SpillObservation(
+                plan, file, loads, Long.MAX_VALUE, Files.LIMITS.queueBytes(), since, stuck, _ -> false);
     }
 
     @Override
     public void run(SpillObservation observed, List<String> shortQueues) {
-        List<String> spilled = observed.plan().spills().stream().map(Spill::queue).toList();
-        List.copyOf(pumps.keySet()).stream().filter(queue -> !spilled.contains(queue)).forEach(this::stop);
+        List<String> spilled =
+                observed.plan().spills().stream().map(Spill::queue).toList();
+        List.copyOf(pumps.keySet()).stream()
+                .filter(queue -> !spilled.contains(queue))
+                .forEach(this::stop);
         observed.plan().spills().stream().filter(observed.plan()::isReady).forEach(spill -> {
             pumps.computeIfAbsent(spill.queue(), _ -> new Pump(spill)).instructions = observed.instructions(spill);
             rabbit.consumers.put(spill.intakeQueue(), 1);
@@ -106,13 +114,8 @@ final class SimulatedPumps implements SpillControl.Pumps {
     }
 
     @Override
-    public boolean cutOverOnceCaughtUp(SpillControl.Pump pump, Change cutOver) throws IOException, InterruptedException {
+    public boolean cutOverOnceCaughtUp(SpillControl.Pump pump, Change cutOver)
+            throws IOException, InterruptedException {
         return pump.awaitCaughtUp(Duration.ZERO) && cutOver.apply();
     }
-
-    @Override
-    public void onStarted(String queue) {}
-
-    @Override
-    public void onEnded(Spill spill) {}
 }

@@ -82,11 +82,14 @@ final class SimulatedRabbit extends World {
     void enqueue(String name, Message message) {
         Queue queue = Objects.requireNonNull(queues.get(name), name);
         check(!name.equals(Names.UNROUTED), "unrouted: %s", message);
-        check(!queue.kind().isQuorum() || !now.minusSeconds(1).isBefore(createdAt.get(name)),
-                "a crash of RabbitMQ would lose a kanban, because %s is too new", name);
-        boolean isSpill = Names.queueOfSpill(name).isPresent() || queues.containsKey(Names.spillQueue(name.replace(Names.SECOND_SUFFIX, "")));
-        check(name.equals(Names.LOG_STREAM) || Ownership.hasReader(name) || isSpill || detours.containsKey(name),
-                "the detour %s has not been published", name);
+        check(
+                !queue.kind().isQuorum() || !now.minusSeconds(1).isBefore(createdAt.get(name)),
+                "a crash of RabbitMQ would lose a kanban, because %s is too new",
+                name);
+        check(
+                name.equals(Names.LOG_STREAM) || Ownership.hasReader(name) || detours.containsKey(name),
+                "the detour %s has not been published",
+                name);
         if (!name.equals(Names.LOG_STREAM)) {
             content(name).add(message);
         }
@@ -110,7 +113,12 @@ final class SimulatedRabbit extends World {
         messages.forEach((name, reported) -> {
             declared.putIfAbsent(name, now);
             long count = Math.max(0, reported);
-            QueueLoad load = new QueueLoad(count, count * KANBAN_BYTES, consumers.getOrDefault(name, 0), reportedAcks.getOrDefault(name, 0L), now);
+            QueueLoad load = new QueueLoad(
+                    count,
+                    count * KANBAN_BYTES,
+                    consumers.getOrDefault(name, 0),
+                    reportedAcks.getOrDefault(name, 0L),
+                    now);
             loads.put(name, load.withStallFrom(previous.getOrDefault(name, QueueLoad.NONE)));
         });
         return super.observe();
@@ -126,9 +134,10 @@ final class SimulatedRabbit extends World {
         if (consumers.getOrDefault(move.from(), 0) > 0 || !queues.containsKey(move.from())) {
             return move.leaveToReader() && queues.containsKey(move.from());
         }
-        check(content(move.from()).isEmpty() || detours.containsKey(move.from()) || detours.containsKey(move.to())
-                        || move.from().endsWith(Names.SECOND_SUFFIX),
-                "the detour of %s has not been published", move);
+        check(
+                content(move.from()).isEmpty() || detours.containsKey(move.from()) || detours.containsKey(move.to()),
+                "the detour of %s has not been published",
+                move);
         changeCount += drain(move.from(), message -> enqueue(move.to(), message.unpacked())) > 0 ? 1 : 0;
         return true;
     }
@@ -157,26 +166,34 @@ final class SimulatedRabbit extends World {
                 }
             }
             case TopologyAction.Bind(Binding binding) -> {
-                check(exchanges.containsKey(binding.source())
+                check(
+                        exchanges.containsKey(binding.source())
                                 && (binding.toQueue() ? queues : exchanges).containsKey(binding.destination()),
-                        "an end of %s is missing", binding);
+                        "an end of %s is missing",
+                        binding);
                 bindings.add(binding);
             }
             case TopologyAction.Unbind(Binding binding) -> bindings.remove(binding);
             case TopologyAction.DeleteExchange(String name) -> {
                 check(bindings.stream().noneMatch(binding -> binding.source().equals(name)), "%s is in use", name);
                 exchanges.remove(name);
-                bindings.removeIf(binding -> !binding.toQueue() && binding.destination().equals(name));
+                bindings.removeIf(
+                        binding -> !binding.toQueue() && binding.destination().equals(name));
             }
             case TopologyAction.DeleteQueue(Queue queue, boolean evenIfRead) -> {
                 String name = queue.name();
                 if (!content(name).isEmpty() || (consumers.getOrDefault(name, 0) > 0 && !evenIfRead)) {
                     return;
                 }
-                Stream.of(queues, content, messages, consumers, declared, emptySince, idleSince).forEach(map -> map.remove(name));
-                bindings.removeIf(binding -> binding.toQueue() && binding.destination().equals(name));
+                Stream.of(queues, content, messages, consumers, declared, emptySince, idleSince)
+                        .forEach(map -> map.remove(name));
+                bindings.removeIf(
+                        binding -> binding.toQueue() && binding.destination().equals(name));
             }
-            case TopologyAction.PutPolicy _, TopologyAction.DeletePolicy _, TopologyAction.HandOver _, TopologyAction.Switch _ -> super.apply(action, desired);
+            case TopologyAction.PutPolicy _,
+                    TopologyAction.DeletePolicy _,
+                    TopologyAction.HandOver _,
+                    TopologyAction.Switch _ -> super.apply(action, desired);
         }
         changeCount++;
     }

@@ -40,14 +40,14 @@ class SourceHoldTest {
     private final BypassedBacklogs backlogs = new BypassedBacklogs((service, _) -> alerted.add(service));
 
     @SuppressWarnings("NullAway") // The source is already held, so the hold has no effects.
-    private final SourceHold hold = new SourceHold(null, backlogs, () -> Instant.EPOCH.plusSeconds(60 * minute.get()), Duration.ZERO);
+    private final SourceHold hold =
+            new SourceHold(null, backlogs, () -> Instant.EPOCH.plusSeconds(60 * minute.get()), Duration.ZERO);
 
     /** A spill is a disk buffer for the kanban of a stalled receiver. */
     @Test
     void changeWaitsIndefinitelyForASpill() throws Exception {
         HoldPlan plan = queue(Names.spillQueue(Names.beforeQueue("program", 1)), 100);
-        MovedEdges moved =
-                new MovedEdges(Set.of(), Set.of(), Set.of(), backlogs.blockingBacklogs(plan));
+        MovedEdges moved = new MovedEdges(Set.of(), Set.of(), Set.of(), backlogs.blockingBacklogs(plan));
 
         while (minute.incrementAndGet() < 60) {
             assertThat(hold.drain(plan, moved, FILE)).isFalse();
@@ -69,8 +69,7 @@ class SourceHoldTest {
 
         assertThat(minute).hasValue(expectedMinutes);
         // Only the 20-minute case empties its backlog. The others time out, 3 minutes after a rule's last progress.
-        assertThat(alerted)
-                .isEqualTo(expectedMinutes == 20 ? List.of() : List.of(service));
+        assertThat(alerted).isEqualTo(expectedMinutes == 20 ? List.of() : List.of(service));
     }
 
     /** A change waits up to 3 minutes while a full queue rejects the kanban of the rerouted sender, "source". */

@@ -5,17 +5,15 @@ import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
 import io.aion.spring.RevisionHistory;
 import io.aion.spring.RoutesFile;
-import io.aion.spring.SpillFile;
 import io.aion.status.rules.group.QueueProber;
 import io.aion.status.rules.group.RuleTrouble;
-import io.aion.status.rules.plan.Leftovers;
 import io.aion.status.rules.plan.RuleDefinition;
 import io.aion.topology.Names;
 import io.aion.topology.Names.Instance;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,12 +29,13 @@ import java.util.stream.Stream;
  * Watches the queues in which kanban are left over after a change of services.yml. Confined to the thread of
  * {@link RuleHost}, except where noted.
  *
- * <p>There are two kinds. The first is the queue of a removed rule ({@link Leftovers}). A rule is a built-in
+ * <p>There are two kinds. The first is the queue of a removed rule. A rule is a built-in
  * microservice that runs in this process. A removed rule is <em>leaving</em>: it keeps running until it has drained its
  * queue.
  *
  * <p>The second is a <em>detour</em>, a queue whose kanban the service broker moves to their receiver. The service broker
- * lists its detours in the {@link RoutesFile}.
+ * lists its detours in the {@link RoutesFile}. A spill, the disk buffer of a stalled receiver, counts as a detour. It
+ * refills a queue only when that is nearly empty, so an empty queue does not prove that all kanban have arrived.
  */
 final class LeftoverWatch {
 
@@ -52,10 +51,12 @@ final class LeftoverWatch {
     /** A move that takes longer is reported. Moving kanban normally takes a few seconds. */
     private static final Duration MOVE_TIMEOUT = Duration.ofSeconds(30);
 
-    private final Leftovers leftovers = new Leftovers();
     private final RevisionHistory history;
     private final RoutesFile routesFile;
     private final Supplier<QueueProber> queueProber;
+
+    /** The removed rules that may still have a queue, each with the last revision that contained it. */
+    private final Map<Instance, ServicesFile> removedRules = new LinkedHashMap<>();
 
     /**
      * Removed instances that have drained their queues. They are stopped so that the service broker can delete the
@@ -66,11 +67,12 @@ final class LeftoverWatch {
     /** The {@link System#nanoTime()} since which each detour has been non-empty. */
     private final Map<String, Long> nonEmptySinceNanos = new ConcurrentHashMap<>();
 
-    // Both map the name of a queue to the microservice that will receive its kanban.
     private volatile Map<String, String> detours = Map.of();
-    private volatile Map<String, String> spillQueues = Map.of();
     private volatile long planDeadlineNanos = System.nanoTime();
     private boolean hasAppliedFile;
+
+    /** The current services.yml, including the renames of earlier revisions. */
+    private ServicesFile file = ServicesFile.empty();
 
     /**
      * Creates the watcher.
@@ -88,17 +90,15 @@ final class LeftoverWatch {
      * Applies a changed {@code services.yml}, including the revisions that were in effect only briefly or while this
      * process was down.
      *
-     * @param onRevision receives each of these revisions, and finally the new {@link #file}
+     * @param onRevision receives each of these revisions, and finally the new file
      */
     void applyChange(ServicesFile newFile, Consumer<ServicesFile> onRevision) {
-        Stream.concat(history.readNew().stream(), Stream.of(newFile)).forEach(revision -> {
-            leftovers.apply(revision);
-            onRevision.accept(leftovers.file());
-        });
-        drainedInstances.retainAll(leftovers.removedRules().keySet());
+        Stream.concat(history.readNew().stream(), Stream.of(newFile))
+                .forEach(revision -> onRevision.accept(apply(revision)));
+        drainedInstances.retainAll(removedRules.keySet());
         planDeadlineNanos = System.nanoTime() + PLAN_TIMEOUT.toNanos();
         // At startup, check which removed rules still have a queue.
-        if (!hasAppliedFile && !leftovers.removedRules().isEmpty()) {
+        if (!hasAppliedFile && !removedRules.isEmpty()) {
             queueProber.get().awaitChannel(CONNECT_TIMEOUT);
             // No rule is running yet, so none counts as idle.
             poll(_ -> false);
@@ -106,11 +106,36 @@ final class LeftoverWatch {
         hasAppliedFile = true;
     }
 
+    /** Applies the next revision of {@code services.yml}, and returns it with the renames of all earlier ones. */
+    private ServicesFile apply(ServicesFile newFile) {
+        ServicesFile previousFile = file;
+        file = newFile.withRenamesOf(previousFile);
+        // Mark every rule as removed at first, and then take out those that remain or were renamed.
+        for (Microservice previous : previousFile.microservices().values()) {
+            for (int number = 1;
+                    previous.isRule() && !previous.has(Trait.SOURCE) && number <= previous.scale();
+                    number++) {
+                removedRules.put(new Instance(previous.name(), number), previousFile);
+            }
+        }
+        Set<String> formerNames = file.servicesByFormerName().keySet();
+        removedRules
+                .keySet()
+                .removeIf(rule -> formerNames.contains(rule.service())
+                        || rule.number()
+                                <= file.microservice(rule.service())
+                                        .map(Microservice::scale)
+                                        .orElse(0));
+        return file;
+    }
+
     /** Reads the detours that the service broker has published. Call this before a rule adopts a new file. */
     void readDetours() {
         Optional<RoutesFile.State> state = routesFile.read();
         detours = state.map(RoutesFile.State::detours).orElse(Map.of());
-        if (!areDetoursKnown() && state.filter(read -> read.awaitsPlan() || !routesFile.isCurrent(read)).isEmpty()) {
+        if (!areDetoursKnown()
+                && state.filter(read -> read.awaitsPlan() || !routesFile.isCurrent(read))
+                        .isEmpty()) {
             planDeadlineNanos = System.nanoTime();
         }
     }
@@ -120,26 +145,16 @@ final class LeftoverWatch {
         return System.nanoTime() - planDeadlineNanos >= 0;
     }
 
-    /** Returns the current {@code services.yml}, including the renames of earlier revisions. */
-    ServicesFile file() {
-        return leftovers.file();
-    }
-
     /** Returns the removed instances that must keep running, each with the last revision that contained it. */
     Map<Instance, ServicesFile> leavingRules() {
-        Map<Instance, ServicesFile> leaving = leftovers.removedRules();
+        Map<Instance, ServicesFile> leaving = new LinkedHashMap<>(removedRules);
         leaving.keySet().removeAll(drainedInstances);
         return leaving;
     }
 
-    /** Returns the receiving microservice for each detour and each {@linkplain #setSpills spill} queue. Thread-safe. */
+    /** Returns the receiving microservice for each detour. Thread-safe. */
     Map<String, String> detours() {
-        if (spillQueues.isEmpty()) {
-            return detours;
-        }
-        Map<String, String> all = new HashMap<>(detours);
-        all.putAll(spillQueues);
-        return all;
+        return detours;
     }
 
     /**
@@ -162,34 +177,16 @@ final class LeftoverWatch {
     }
 
     /**
-     * Registers the open spills. A spill is a disk buffer for the queue of a stalled receiver, and counts as a detour.
-     * It refills the queue only when the queue is nearly empty, so an empty queue does not prove that all kanban have
-     * arrived.
-     */
-    void setSpills(List<SpillFile.Spill> openSpills) {
-        Map<String, String> receiverByQueue = new HashMap<>();
-        for (SpillFile.Spill spill : openSpills) {
-            // Skip the spills for other devices, whose kanban reach no local rule.
-            if (Names.deviceOf(spill.queue()).isEmpty()) {
-                String service = Names.instanceOf(spill.target()).service();
-                receiverByQueue.put(Names.intakeQueue(spill.queue()), service);
-                receiverByQueue.put(Names.spillQueue(spill.queue()), service);
-            }
-        }
-        spillQueues = receiverByQueue;
-    }
-
-    /**
      * Checks the queues and returns whether {@link #leavingRules} has changed.
      *
      * @param isIdle tests whether an instance has been idle for a few seconds
      */
     boolean poll(Predicate<Instance> isIdle) {
         Set<Instance> leavingBefore = leavingRules().keySet();
-        for (Instance instance : leftovers.removedRules().keySet()) {
+        for (Instance instance : List.copyOf(removedRules.keySet())) {
             String queue = Names.beforeQueue(instance.service(), instance.number());
             switch (queueProber.get().probe(queue)) {
-                case MISSING -> leftovers.forget(instance);
+                case MISSING -> removedRules.remove(instance);
                 case WAITING -> drainedInstances.remove(instance);
                 case CONSUMED, EMPTY -> {
                     if (isIdle.test(instance)) {
@@ -199,16 +196,20 @@ final class LeftoverWatch {
                 case UNKNOWN -> {}
             }
         }
-        if (file().microservices().values().stream().anyMatch(Microservice::isRule)) {
+        readDetours();
+        if (file.microservices().values().stream().anyMatch(Microservice::isRule)) {
             pollDetours();
         }
         return !leavingBefore.equals(leavingRules().keySet());
     }
 
-    /** Reads the detours, and tracks since when each has been non-empty. */
+    /** Tracks since when each detour has been non-empty. A spill may take long, and has its own health alert. */
     private void pollDetours() {
-        readDetours();
-        for (String queue : detours.keySet()) {
+        Set<String> moving = new HashSet<>(detours.keySet());
+        detours.keySet()
+                .forEach(name -> Names.queueOfSpill(name)
+                        .ifPresent(queue -> moving.removeAll(List.of(name, Names.intakeQueue(queue)))));
+        for (String queue : moving) {
             QueueProber.QueueState state = queueProber.get().probe(queue);
             if (state == QueueProber.QueueState.WAITING) {
                 nonEmptySinceNanos.putIfAbsent(queue, System.nanoTime());
@@ -216,6 +217,6 @@ final class LeftoverWatch {
                 nonEmptySinceNanos.remove(queue);
             }
         }
-        nonEmptySinceNanos.keySet().retainAll(detours.keySet());
+        nonEmptySinceNanos.keySet().retainAll(moving);
     }
 }

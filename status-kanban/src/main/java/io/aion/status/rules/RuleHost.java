@@ -15,7 +15,6 @@ import io.aion.spring.HealthFacts;
 import io.aion.spring.ProcessWatch;
 import io.aion.spring.RoutesFile;
 import io.aion.spring.ServicesView;
-import io.aion.spring.SpillFile;
 import io.aion.spring.erase.ErasureCriteria;
 import io.aion.spring.erase.ErasureResponse;
 import io.aion.status.rules.group.GroupContext;
@@ -298,7 +297,6 @@ public final class RuleHost implements AutoCloseable {
 
     /** Updates the detours, and regroups if the set of removed rules that must keep running has changed. */
     private void pollLeftovers() {
-        leftovers.setSpills(new SpillFile(settings.home()).read().activeSpills());
         if (leftovers.poll(instance -> groups.values().stream().anyMatch(group -> group.isIdle(instance)))) {
             regroup(groupedFile);
         }
@@ -370,7 +368,11 @@ public final class RuleHost implements AutoCloseable {
                     budget,
                     settings.home(),
                     folder -> new Payloads(folder, settings.home().root(), cache, settings.cache(), clock),
-                    new UpstreamTracker(connections.queueProber, oldestUnfinishedFlowStart, leftovers::detours, leftovers::areDetoursKnown),
+                    new UpstreamTracker(
+                            connections.queueProber,
+                            oldestUnfinishedFlowStart,
+                            leftovers::detours,
+                            leftovers::areDetoursKnown),
                     new ResentOutputs(),
                     // Tests whether an instance is upstream of a rule that keeps state.
                     sender -> rules.stream()

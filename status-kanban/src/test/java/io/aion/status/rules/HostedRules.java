@@ -131,8 +131,11 @@ abstract class HostedRules {
             ServicesFile parsed = ServicesParser.parse(text, "").file().orElseThrow();
             Map<String, String> routes = new HashMap<>();
             Map<String, String> detours = new HashMap<>();
-            parsed.microservices().forEach((name, one) -> routes.put(name, InstanceRoutes.of(parsed).fingerprint(one)));
-            parsed.servicesByFormerName().forEach((former, one) -> detours.put(Names.beforeQueue(former, 1), one.name()));
+            parsed.microservices()
+                    .forEach((name, one) ->
+                            routes.put(name, InstanceRoutes.of(parsed).fingerprint(one)));
+            parsed.servicesByFormerName()
+                    .forEach((former, one) -> detours.put(Names.beforeQueue(former, 1), one.name()));
             new RoutesFile(home.resolve("revisions")).write(routes, Map.of(), "", detours, false);
             file.reload();
         }

@@ -52,7 +52,8 @@ public final class UpstreamTracker {
     public UpstreamTracker(
             QueueProber queueProber,
             ToLongFunction<Instance> oldestUnfinishedFlowStart,
-            Supplier<Map<String, String>> detours, BooleanSupplier areDetoursKnown) {
+            Supplier<Map<String, String>> detours,
+            BooleanSupplier areDetoursKnown) {
         this.queueProber = queueProber;
         this.oldestUnfinishedFlowStart = oldestUnfinishedFlowStart;
         this.detours = detours;

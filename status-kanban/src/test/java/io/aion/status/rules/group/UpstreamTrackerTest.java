@@ -57,7 +57,8 @@ class UpstreamTrackerTest {
                 TestRedis redis = TestRedis.own();
                 RuleConnections connections =
                         new RuleConnections(new BrokerAddress(wires.host().amqp()))) {
-            UpstreamTracker upstream = new UpstreamTracker(connections.queueProber, _ -> Long.MAX_VALUE, Map::of, () -> true);
+            UpstreamTracker upstream =
+                    new UpstreamTracker(connections.queueProber, _ -> Long.MAX_VALUE, Map::of, () -> true);
             // The last lambdas say that every instance feeds a stateful rule, and that the rules are up to date.
             GroupContext context = new GroupContext(
                     connections,
