@@ -10,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * The last observed state of one of AION's queues.
@@ -31,18 +30,11 @@ public record QueueState(String name, long messages, int consumers, Optional<Ins
      * of the queue that they will go to. The spill's intake queue, through which kanban enter the buffer, is omitted.
      */
     static Map<String, QueueState> of(ObservedTopology observed, Collection<String> draining, List<Spill> spills) {
-        Set<String> drainingNames = Set.copyOf(draining);
         Map<String, QueueState> states = new LinkedHashMap<>();
         observed.queues().forEach((name, queue) -> {
             if (Ownership.owns(queue.queue())) {
-                states.put(
-                        name,
-                        new QueueState(
-                                name,
-                                queue.messages(),
-                                queue.consumers(),
-                                queue.emptySince(),
-                                drainingNames.contains(name)));
+                boolean isDraining = draining.contains(name);
+                states.put(name, new QueueState(name, queue.messages(), queue.consumers(), queue.emptySince(), isDraining));
             }
         });
         for (Spill spill : spills) {

@@ -9,8 +9,6 @@ import io.aion.broker.topology.Topology;
 import io.aion.broker.topology.TopologyAction;
 import io.aion.broker.topology.TopologyAction.Plan;
 import io.aion.broker.topology.TopologyEffects;
-import io.aion.broker.topology.TopologyEffects.Change;
-import io.aion.broker.topology.TopologyEffects.TopologyResult;
 import io.aion.broker.topology.TopologyStep;
 import io.aion.broker.topology.TopologyStep.Input;
 import io.aion.messaging.BrokerAddress;
@@ -71,7 +69,6 @@ final class TopologyPasses implements TopologyEffects {
     private final TopologyObserver observer;
     private final TopologyExecutor executor;
     private final CachingConnectionFactory connectionFactory;
-    private final TopologyReporter reporter;
     private final BooleanSupplier isStopped;
     private final PayloadPolicies payloadPolicies;
     private final StallGuard storage = new StallGuard(StallGuard.READ_TIMEOUT);
@@ -91,7 +88,6 @@ final class TopologyPasses implements TopologyEffects {
         this.leaderTerm = leaderTerm;
         VirtualHostAddress hostAddress = VirtualHostAddress.of(address);
         this.settings = settings;
-        this.state = new TopologyState(settings);
         this.steadyClock = new SteadyClock(clock);
         this.api = new ManagementApi(settings.managementUrl(), settings.requestTimeout());
         this.virtualHost = new VirtualHostSetup(
@@ -99,12 +95,12 @@ final class TopologyPasses implements TopologyEffects {
                 hostAddress,
                 new ClusterMarker(settings.home()),
                 new MicroserviceUser(api, hostAddress, settings.passwordFile(), settings.amqpHostAndPort()));
-        this.reporter = new TopologyReporter(state, virtualHost, hostAddress.toString(), settings, clock);
+        this.state = new TopologyState(virtualHost, hostAddress.toString(), settings, clock);
         this.observer = new TopologyObserver(api, hostAddress.virtualHost(), steadyClock);
         this.connectionFactory =
                 RabbitConnections.createFactory(address.connections(), "topology", settings.requestTimeout());
         connectionFactory.addConnectionListener(connection ->
-                Objects.requireNonNull(connection).getDelegate().addBlockedListener(reporter::onBlocked, () -> {}));
+                Objects.requireNonNull(connection).getDelegate().addBlockedListener(state::onBlocked, () -> {}));
         this.mover = new KanbanMover(connectionFactory, settings.requestTimeout(), settings.resyncInterval());
         this.executor =
                 new TopologyExecutor(new RabbitTemplate(connectionFactory), api, mover, hostAddress.virtualHost());
@@ -175,7 +171,7 @@ final class TopologyPasses implements TopologyEffects {
             JsonNode nodes = virtualHost.readNodes();
             spills.setNodes(nodes);
             state.setCluster(virtualHost.isCluster());
-            reporter.setAlarm(ServerAlarm.describe(nodes));
+            state.setAlarm(ServerAlarm.describe(nodes));
             if (desired != null) {
                 runAgain = reconcile(desired);
             }
@@ -215,7 +211,7 @@ final class TopologyPasses implements TopologyEffects {
                 step.idleSchedule.recordPoll(false);
                 continue;
             }
-            switch (step.run(new Input(file, desired, observed, observer.loads(), isPartial, reporter.hasAlarm()))) {
+            switch (step.run(new Input(file, desired, observed, observer.loads(), isPartial, state.hasAlarm()))) {
                 case REPEAT -> {}
                 case AWAIT_RULES -> Thread.sleep(PAUSE_POLL_INTERVAL);
                 case OBSERVE_ALL -> {
@@ -244,23 +240,18 @@ final class TopologyPasses implements TopologyEffects {
     public CutOver announce(Topology desired, Plan plan, Map<String, String> detours) {
         // Record the new queues in the state before declaring them, so that no instance is started for them too early.
         state.setNewQueues(plan.newQueues());
-        CutOver cutOver = state.fileOf(desired)
-                .map(file -> recordRoutes(file, plan, detours))
-                .orElseGet(routes::cutOver);
-        nextPlanDueAt = Collections.min(List.of(plan.replanAt().orElse(Instant.MAX), cutOver.releaseAt()));
-        return cutOver;
-    }
-
-    /** Tells programs and rules which routes RabbitMQ has, and whether the rules must pause. */
-    private CutOver recordRoutes(ServicesFile file, Plan plan, Map<String, String> detours) {
-        boolean haveRoutesChanged = routes.record(file, plan.unroutedSenders(), detours);
-        storage.run(() -> payloadPolicies.write(file, service -> routes.has(file, service)));
-        CutOver before = routes.cutOver();
-        CutOver cutOver = routes.advanceCutOver(file, !plan.newQueues().isEmpty());
-        if (haveRoutesChanged || !cutOver.equals(before)) {
-            routes.publish(state.status());
-            changeListener.run();
+        CutOver cutOver = routes.cutOver();
+        if (state.fileOf(desired).orElse(null) instanceof ServicesFile file) {
+            boolean haveRoutesChanged = routes.record(file, plan.unroutedSenders(), detours);
+            storage.run(() -> payloadPolicies.write(file, service -> routes.has(file, service)));
+            CutOver before = routes.cutOver();
+            cutOver = routes.advanceCutOver(file, !plan.newQueues().isEmpty());
+            if (haveRoutesChanged || !cutOver.equals(before)) {
+                routes.publish(state.status());
+                changeListener.run();
+            }
         }
+        nextPlanDueAt = Collections.min(List.of(plan.replanAt().orElse(Instant.MAX), cutOver.releaseAt()));
         return cutOver;
     }
 
@@ -290,8 +281,7 @@ final class TopologyPasses implements TopologyEffects {
 
     @Override
     public TopologyResult releaseHeld(ServicesFile file, Change bypass) throws IOException, InterruptedException {
-        KanbanMover.MoveDestination to =
-                new CurrentRoutes(Names.UNROUTED, "", file, () -> mayAct() && reporter.refreshAlarm());
+        var to = new CurrentRoutes(Names.UNROUTED, "", file, () -> mayAct() && state.refreshAlarm());
         KanbanMover.MoveResult moved = mover.move(Names.HOLD_QUEUE, to, false, bypass);
         List<String> reasons = moved.incompleteReason().isEmpty() ? List.of() : List.of(moved.incompleteReason());
         return new TopologyResult(moved.count(), List.of(), reasons, Map.of());
@@ -322,7 +312,7 @@ final class TopologyPasses implements TopologyEffects {
     public void report(Input input, Plan plan, List<String> holdWaits, TopologyResult result) {
         // Notify the listener after any change. The listener then checks the queues, and so finds kanban that arrived
         // before the activation hint of their queue was bound.
-        if (reporter.recordPass(input, plan, holdWaits, result, spills.report().spills()) || result.changeCount() > 0) {
+        if (state.recordPass(input, plan, holdWaits, result, spills.report().spills()) || result.changeCount() > 0) {
             changeListener.run();
         }
     }
@@ -332,7 +322,7 @@ final class TopologyPasses implements TopologyEffects {
             return;
         }
         // If only the management API is down, kanban keep flowing.
-        reporter.recordOutage(e, RabbitConnections.isReachable(connectionFactory));
+        state.recordOutage(e, RabbitConnections.isReachable(connectionFactory));
         step.reset();
         virtualHost.invalidate();
         observer.reset();

@@ -49,11 +49,6 @@ public record TopologyStatus(
         settings = List.copyOf(settings);
     }
 
-    /** Returns whether {@code reachable} and {@code inPlace}, the fields that listeners react to, are unchanged. */
-    boolean hasSameStateAs(TopologyStatus previous) {
-        return reachable == previous.reachable && inPlace == previous.inPlace;
-    }
-
     TopologyStatus asUnreachable(Instant now, String reason, String newAlarm) {
         return new TopologyStatus(
                 now, false, inPlace, draining, refused, pending, settings, settingsNotSeen, reason, newAlarm);

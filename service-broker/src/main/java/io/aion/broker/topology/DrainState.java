@@ -6,7 +6,6 @@ import io.aion.topology.Names;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
-import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -112,8 +111,8 @@ record DrainState(
                 .flatMap(exchange -> Ownership.publisherOf(exchange).stream())
                 .collect(Collectors.toSet());
         return new DrainState(
-                Collections.unmodifiableSet(draining),
-                Collections.unmodifiableSet(deletable),
+                draining,
+                deletable,
                 idleQueues,
                 queuesToUnbind,
                 removedInstances,

@@ -65,9 +65,6 @@ public final class HoldPlan {
      * removed. {@link TopologyPlan} would otherwise restore them during the hold.
      */
     public ObservedTopology observedWithoutHold(Topology desired) {
-        if (gatedSources.isEmpty()) {
-            return observed;
-        }
         Set<Binding> bindings = new LinkedHashSet<>(observed.bindings());
         gatedSources.stream()
                 .filter(source -> exists(gateBinding(source)))

@@ -4,6 +4,8 @@ import io.aion.broker.topology.ObservedTopology.ObservedQueue;
 import io.aion.topology.Names;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -20,10 +22,7 @@ record NewQueues(Set<String> names, Optional<Instant> nextReadyAt) {
 
     static NewQueues of(Topology desired, ObservedTopology observed, Instant now, Duration delay) {
         Set<String> names = new TreeSet<>();
-        Optional<Instant> nextReadyAt = Optional.empty();
-        if (delay.isZero()) {
-            return new NewQueues(names, nextReadyAt);
-        }
+        List<Instant> readyTimes = new ArrayList<>();
         Set<String> boundQueues = observed.boundQueues();
         Set<String> queuesToBind = Topology.boundQueues(desired.bindings());
         for (Queue queue : desired.queues().values()) {
@@ -33,24 +32,16 @@ record NewQueues(Set<String> names, Optional<Instant> nextReadyAt) {
             boolean willReceive = queuesToBind.contains(queue.name())
                     || queue.name().endsWith(Names.UNPACKED_SUFFIX)
                     || observed.queues().containsKey(queue.name() + Names.UNPACKED_SUFFIX);
-            if (!queue.kind().isQuorum() || boundQueues.contains(queue.name()) || !willReceive) {
+            if (delay.isZero() || !queue.kind().isQuorum() || boundQueues.contains(queue.name()) || !willReceive) {
                 continue;
             }
             if (existing == null) {
                 names.add(queue.name());
-                continue;
-            }
-            Instant readyAt = existing.firstSeenAt().plus(delay);
-            if (readyAt.isAfter(now)) {
+            } else if (existing.firstSeenAt().plus(delay).isAfter(now)) {
                 names.add(queue.name());
-                nextReadyAt =
-                        nextReadyAt.filter(other -> other.isBefore(readyAt)).or(() -> Optional.of(readyAt));
+                readyTimes.add(existing.firstSeenAt().plus(delay));
             }
         }
-        return new NewQueues(names, nextReadyAt);
-    }
-
-    boolean contains(String queue) {
-        return names.contains(queue);
+        return new NewQueues(names, readyTimes.stream().min(Instant::compareTo));
     }
 }

@@ -85,11 +85,9 @@ public final class SpillControl {
         List<String> earlierShortQueues = shortQueues;
         shortQueues = observed.shortQueues();
         pumps.run(observed, shortQueues);
-        if (!shortQueues.equals(earlierShortQueues)) {
-            return true;
-        }
-        if (!isCurrent) {
-            return false;
+        boolean hasChanged = !shortQueues.equals(earlierShortQueues);
+        if (hasChanged || !isCurrent) {
+            return hasChanged;
         }
         for (Spill spill : plan.spills()) {
             if (advance(spill, observed)) {

@@ -203,20 +203,18 @@ public final class TopologyPlan {
     }
 
     private void removeExchanges() {
-        Set<String> boundExchanges = new HashSet<>();
+        Set<String> usedExchanges = new HashSet<>();
         for (Binding binding : observed.bindings()) {
-            boundExchanges.add(binding.source());
+            usedExchanges.add(binding.source());
             if (!binding.toQueue()) {
-                boundExchanges.add(binding.destination());
+                usedExchanges.add(binding.destination());
             }
         }
-        Set<String> alternates = new HashSet<>();
-        observed.exchanges().values().forEach(exchange -> alternates.add(exchange.alternate()));
+        observed.exchanges().values().forEach(exchange -> usedExchanges.add(exchange.alternate()));
         observed.exchanges().values().stream()
                 .filter(exchange -> !desired.exchanges().containsKey(exchange.name()))
                 .filter(Ownership::owns)
-                .filter(exchange -> !boundExchanges.contains(exchange.name()) && !alternates.contains(exchange.name()))
-                .filter(exchange -> !drainState.needs(exchange.name()))
+                .filter(exchange -> !usedExchanges.contains(exchange.name()) && !drainState.needs(exchange.name()))
                 .forEach(exchange -> actions.add(new TopologyAction.DeleteExchange(exchange.name())));
     }
 

@@ -1,5 +1,6 @@
 package io.aion.broker.topology;
 
+import io.aion.broker.topology.SpillControl.Pumps;
 import io.aion.broker.topology.SpillPlan.Spill;
 import io.aion.broker.topology.TopologyAction.Move;
 import io.aion.broker.topology.TopologyAction.Plan;
@@ -73,7 +74,7 @@ public final class TopologyStep {
     /** Creates the step of a service broker that has just started. {@code queueBytes} is the size limit of a queue. */
     public TopologyStep(
             TopologyEffects effects,
-            SpillControl.Pumps pumps,
+            Pumps pumps,
             InstantSource clock,
             PlanDelays delays,
             long queueBytes) {
@@ -111,17 +112,16 @@ public final class TopologyStep {
      */
     public Next run(Input input) throws IOException, InterruptedException {
         Topology desired = input.desired();
-        if (input.file().isPresent()
-                && (!effects.isDesired(desired)
-                        || batchGates.reconcile(input, input.file().get(), clock.instant()))) {
+        ObservedTopology observed = input.observed();
+        if (input.file().orElse(null) instanceof ServicesFile file && (!effects.isDesired(desired) || batchGates.reconcile(input, file, clock.instant()))) {
             idleSchedule.recordPoll(false);
             return Next.REPEAT;
         }
         // Holds and spills reroute kanban temporarily. Adjust the inputs of the plan, so that the plan does not undo
         // those routes.
-        HoldPlan holdPlan = new HoldPlan(input.observed());
+        HoldPlan holdPlan = new HoldPlan(observed);
         SpillPlan spillPlan =
-                new SpillPlan(desired, input.observed(), clock.instant().minus(delays.newQueueDelay()));
+                new SpillPlan(desired, observed, clock.instant().minus(delays.newQueueDelay()));
         Topology adjusted = spillPlan.adjustedTopology().withShortQueues(spills.shortQueues());
         Plan fullPlan = TopologyPlan.plan(adjusted, holdPlan.observedWithoutHold(desired), clock.instant(), delays);
         Plan plan = input.file().isEmpty() ? fullPlan.withoutRemovals() : fullPlan;
@@ -168,17 +168,21 @@ public final class TopologyStep {
      */
     private static Map<String, String> detours(Input input, SpillPlan spillPlan, boolean isMoving) {
         Map<String, String> detours = new HashMap<>(isMoving ? Map.of(Names.HOLD_QUEUE, "") : Map.of());
-        // A replaced queue keeps its reader, so the detour is its second queue.
+        // A second queue, or a spill's intake queue, stays a detour even if its microservice is removed.
+        for (String queue : input.observed().queues().keySet()) {
+            if (Ownership.isInputQueue(queue) && !Ownership.hasReader(queue)) {
+                detours.put(queue, Ownership.serviceOf(queue).orElseThrow());
+            }
+        }
+        // A replaced queue keeps its reader, so the detour is its second queue, which may not exist yet.
         for (Move move : QueueMigration.of(input.desired(), input.observed()).moves()) {
-            detours.put(
-                    move.leaveToReader() ? move.to() : move.from(),
-                    Ownership.serviceOf(move.to()).orElseThrow());
+            String receiver = Ownership.serviceOf(move.to()).orElseThrow();
+            detours.put(move.leaveToReader() ? move.to() : move.from(), receiver);
         }
         for (Spill spill : spillPlan.spills()) {
             // The kanban for another device reach no local rule.
             if (Names.deviceOf(spill.queue()).isEmpty()) {
-                String service = Names.instanceOf(spill.target()).service();
-                detours.putAll(Map.of(spill.intakeQueue(), service, spill.packQueue(), service));
+                detours.put(spill.packQueue(), Names.instanceOf(spill.target()).service());
             }
         }
         return detours;

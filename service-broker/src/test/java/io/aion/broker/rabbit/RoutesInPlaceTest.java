@@ -64,4 +64,25 @@ class RoutesInPlaceTest {
         assertThat(routes.has(NEW, A_SENDING_TO_B)).isTrue();
         assertThat(store.read().orElseThrow().overdue()).isEmpty();
     }
+
+    @Test
+    void keepsTheDetoursAcrossARestartAndSaysThatTheyAwaitAPlan() {
+        RoutesFile store = new RoutesFile(new AionHome(home));
+        Map<String, String> detours = Map.of("before.a.001.unpacked", "a");
+        RoutesInPlace beforeRestart = new RoutesInPlace(store, () -> now);
+        beforeRestart.setDesired(OLD);
+        beforeRestart.record(OLD, Set.of(), detours);
+        beforeRestart.publish(TopologyStatus.UNKNOWN);
+
+        RoutesInPlace routes = new RoutesInPlace(store, () -> now);
+        routes.setDesired(NEW);
+        routes.publish(TopologyStatus.UNKNOWN);
+        assertThat(store.read().orElseThrow().detours()).isEqualTo(detours);
+        assertThat(store.read().orElseThrow().awaitsPlan()).isTrue();
+
+        assertThat(routes.record(NEW, Set.of(), Map.of())).isTrue();
+        routes.publish(TopologyStatus.UNKNOWN);
+        assertThat(store.read().orElseThrow().detours()).isEmpty();
+        assertThat(store.read().orElseThrow().awaitsPlan()).isFalse();
+    }
 }

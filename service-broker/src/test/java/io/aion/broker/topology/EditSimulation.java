@@ -176,7 +176,7 @@ final class EditSimulation implements PendingFile {
                 editsLeft > 0 || pending.isPresent() || rabbit.now.isBefore(lastChangeAt.plusSeconds(15));
         rabbit.full.clear();
         rabbit.queues.keySet().stream()
-                .filter(queue -> rabbit.content(queue).size() > 20)
+                .filter(queue -> rabbit.content(queue).size() > 20 && !queue.endsWith(Names.UNPACKED_SUFFIX))
                 .forEach(rabbit.full::add);
         work();
     }
@@ -208,13 +208,10 @@ final class EditSimulation implements PendingFile {
         }
     }
 
-    /** The alert tells the operator that the kanban in transit may skip a microservice. */
     void onRerouted(String text) {
         trace(text);
         situations.add("rerouted");
-        rabbit.queues
-                .keySet()
-                .forEach(queue -> rabbit.content(queue).forEach(message -> ledger.excuse(message.kanban())));
+        ledger.reroutedVersions.add(ledger.version());
     }
 
     private void edit() {

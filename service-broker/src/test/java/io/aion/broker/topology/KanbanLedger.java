@@ -6,6 +6,7 @@ import io.aion.services.ServicesFile;
 import io.aion.topology.Names;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -51,6 +52,9 @@ final class KanbanLedger {
     /** The latest version whose routes RabbitMQ has had in full. */
     int routedVersion;
 
+    /** The versions that were replaced with the alert that kanban in transit may skip a microservice. */
+    final Set<Integer> reroutedVersions = new HashSet<>();
+
     private final List<Sent> sent = new ArrayList<>();
 
     int version() {
@@ -95,7 +99,7 @@ final class KanbanLedger {
                     "lost: %s",
                     kanban + " has reached only " + kanban.receivers);
             Flow flow = kanban.flow;
-            if (kanban.sender == RandomEdits.SOURCE && !flow.isExcused && flow.lastVersion - flow.firstVersion <= 1) {
+            if (kanban.sender == RandomEdits.SOURCE && !flow.isExcused && !reroutedVersions.contains(flow.firstVersion) && flow.lastVersion - flow.firstVersion <= 1) {
                 Set<Character> missed = idsOf(flow.firstVersion);
                 missed.retainAll(idsOf(flow.lastVersion));
                 missed.removeAll(flow.reached);

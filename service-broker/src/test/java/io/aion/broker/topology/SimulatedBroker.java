@@ -3,8 +3,6 @@ package io.aion.broker.topology;
 import io.aion.broker.rabbit.UnpublishedRoutes;
 import io.aion.broker.topology.SimulatedRabbit.Message;
 import io.aion.broker.topology.TopologyAction.Plan;
-import io.aion.broker.topology.TopologyEffects.Change;
-import io.aion.broker.topology.TopologyEffects.TopologyResult;
 import io.aion.broker.topology.TopologyStep.Input;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;

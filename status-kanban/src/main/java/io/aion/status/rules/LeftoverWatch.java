@@ -112,20 +112,15 @@ final class LeftoverWatch {
         file = newFile.withRenamesOf(previousFile);
         // Mark every rule as removed at first, and then take out those that remain or were renamed.
         for (Microservice previous : previousFile.microservices().values()) {
-            for (int number = 1;
-                    previous.isRule() && !previous.has(Trait.SOURCE) && number <= previous.scale();
-                    number++) {
+            int ruleCount = previous.isRule() && !previous.has(Trait.SOURCE) ? previous.scale() : 0;
+            for (int number = 1; number <= ruleCount; number++) {
                 removedRules.put(new Instance(previous.name(), number), previousFile);
             }
         }
         Set<String> formerNames = file.servicesByFormerName().keySet();
-        removedRules
-                .keySet()
-                .removeIf(rule -> formerNames.contains(rule.service())
-                        || rule.number()
-                                <= file.microservice(rule.service())
-                                        .map(Microservice::scale)
-                                        .orElse(0));
+        Predicate<Instance> remains = rule ->
+                file.microservices().get(rule.service()) instanceof Microservice now && rule.number() <= now.scale();
+        removedRules.keySet().removeIf(remains.or(rule -> formerNames.contains(rule.service())));
         return file;
     }
 
@@ -133,9 +128,8 @@ final class LeftoverWatch {
     void readDetours() {
         Optional<RoutesFile.State> state = routesFile.read();
         detours = state.map(RoutesFile.State::detours).orElse(Map.of());
-        if (!areDetoursKnown()
-                && state.filter(read -> read.awaitsPlan() || !routesFile.isCurrent(read))
-                        .isEmpty()) {
+        Predicate<RoutesFile.State> isPlanned = read -> !read.awaitsPlan() && routesFile.isCurrent(read);
+        if (!areDetoursKnown() && state.stream().allMatch(isPlanned)) {
             planDeadlineNanos = System.nanoTime();
         }
     }

@@ -3,6 +3,8 @@ package io.aion.status.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.rabbitmq.client.Channel;
+import com.rabbitmq.client.Connection;
 import io.aion.routes.InstanceRoutes;
 import io.aion.services.ServicesFile;
 import io.aion.services.parser.ServicesParser;
@@ -205,12 +207,43 @@ class RoutesBeforeWorkTest extends HostedRules {
         }
     }
 
+    @Test
+    void windowWaitsForThePlanOfAnEditAndThenForItsDetour() throws Exception {
+        String sum = "  sum: {readyMade: {window: {every: 100ms, wait: 100ms, fields: {n: [sum]}}}}\n";
+        try (Wires wires = new Wires("sum");
+                Running host = new Running(wires, TestRedis.get());
+                Connection connection = wires.host().connect()) {
+            String rows = wires.tap("sum", "default.1");
+            String detour = Names.beforeQueue("sum", 1) + Names.UNPACKED_SUFFIX;
+            Channel channel = connection.createChannel();
+            channel.queueDeclare(detour, true, false, false, Map.of());
+            channel.basicPublish("", detour, null, new byte[0]);
+            keepRevision(sum);
+            recordRoutes(sum, "", Map.of(), true);
+            host.file.reload();
+            put(wires, "sum", 0, Map.of("n", 1));
+
+            // Each wait is longer than the 1.2 s after which the window would normally close.
+            await().during(Duration.ofSeconds(3)).until(() -> wires.host().countMessages(rows) == 0);
+            recordRoutes(sum, "", Map.of(detour, "sum"), false);
+            await().during(Duration.ofSeconds(3)).until(() -> wires.host().countMessages(rows) == 0);
+            put(wires, "sum", 1, Map.of("n", 4));
+            wires.delete(detour);
+
+            assertThat(take(wires, rows, 1).getFirst().kanban().metadata()).containsEntry("n", Map.of("sum", 5L));
+        }
+    }
+
     /** Records the routes of these microservices, as the service broker does. */
     private void recordRoutes(String microservices) throws IOException {
         recordRoutes(microservices, "");
     }
 
     private void recordRoutes(String microservices, String pauseId) throws IOException {
+        recordRoutes(microservices, pauseId, Map.of(), false);
+    }
+
+    private void recordRoutes(String microservices, String pauseId, Map<String, String> detours, boolean awaitsPlan) throws IOException {
         ServicesFile file = ServicesParser.parse(
                         ("microservices:\n" + microservices).getBytes(StandardCharsets.UTF_8), "services.yml")
                 .file()
@@ -219,6 +252,6 @@ class RoutesBeforeWorkTest extends HostedRules {
         file.microservices()
                 .forEach((name, service) ->
                         fingerprints.put(name, InstanceRoutes.of(file).fingerprint(service)));
-        new RoutesFile(home.resolve("revisions")).write(fingerprints, Map.of(), pauseId, Map.of(), false);
+        new RoutesFile(home.resolve("revisions")).write(fingerprints, Map.of(), pauseId, detours, awaitsPlan);
     }
 }
