@@ -34,7 +34,9 @@ public record QueueState(String name, long messages, int consumers, Optional<Ins
         observed.queues().forEach((name, queue) -> {
             if (Ownership.owns(queue.queue())) {
                 boolean isDraining = draining.contains(name);
-                states.put(name, new QueueState(name, queue.messages(), queue.consumers(), queue.emptySince(), isDraining));
+                states.put(
+                        name,
+                        new QueueState(name, queue.messages(), queue.consumers(), queue.emptySince(), isDraining));
             }
         });
         for (Spill spill : spills) {

@@ -76,7 +76,8 @@ final class BindingPlan {
                 .filter(binding -> isFromSender(binding) && !binding.toQueue())
                 .map(Binding::source)
                 .collect(Collectors.toUnmodifiableSet());
-        Predicate<String> isReady = queue -> observed.queues().containsKey(queue) && !newQueues.names().contains(queue);
+        Predicate<String> isReady = queue ->
+                observed.queues().containsKey(queue) && !newQueues.names().contains(queue);
         this.moves = moves.stream().filter(move -> isReady.test(move.to())).toList();
         Set<String> unreadyQueues =
                 moves.stream().map(Move::to).filter(isReady.negate()).collect(Collectors.toCollection(HashSet::new));

@@ -110,13 +110,7 @@ record DrainState(
                 .filter(exchange -> exchange.startsWith(Names.AFTER_PREFIX))
                 .flatMap(exchange -> Ownership.publisherOf(exchange).stream())
                 .collect(Collectors.toSet());
-        return new DrainState(
-                draining,
-                deletable,
-                idleQueues,
-                queuesToUnbind,
-                removedInstances,
-                desiredSenders);
+        return new DrainState(draining, deletable, idleQueues, queuesToUnbind, removedInstances, desiredSenders);
     }
 
     /**

@@ -72,12 +72,7 @@ public final class TopologyStep {
     private volatile BooleanSupplier rulesUpdated = () -> false;
 
     /** Creates the step of a service broker that has just started. {@code queueBytes} is the size limit of a queue. */
-    public TopologyStep(
-            TopologyEffects effects,
-            Pumps pumps,
-            InstantSource clock,
-            PlanDelays delays,
-            long queueBytes) {
+    public TopologyStep(TopologyEffects effects, Pumps pumps, InstantSource clock, PlanDelays delays, long queueBytes) {
         this.effects = effects;
         this.clock = clock;
         this.delays = delays;
@@ -113,15 +108,15 @@ public final class TopologyStep {
     public Next run(Input input) throws IOException, InterruptedException {
         Topology desired = input.desired();
         ObservedTopology observed = input.observed();
-        if (input.file().orElse(null) instanceof ServicesFile file && (!effects.isDesired(desired) || batchGates.reconcile(input, file, clock.instant()))) {
+        if (input.file().orElse(null) instanceof ServicesFile file
+                && (!effects.isDesired(desired) || batchGates.reconcile(input, file, clock.instant()))) {
             idleSchedule.recordPoll(false);
             return Next.REPEAT;
         }
         // Holds and spills reroute kanban temporarily. Adjust the inputs of the plan, so that the plan does not undo
         // those routes.
         HoldPlan holdPlan = new HoldPlan(observed);
-        SpillPlan spillPlan =
-                new SpillPlan(desired, observed, clock.instant().minus(delays.newQueueDelay()));
+        SpillPlan spillPlan = new SpillPlan(desired, observed, clock.instant().minus(delays.newQueueDelay()));
         Topology adjusted = spillPlan.adjustedTopology().withShortQueues(spills.shortQueues());
         Plan fullPlan = TopologyPlan.plan(adjusted, holdPlan.observedWithoutHold(desired), clock.instant(), delays);
         Plan plan = input.file().isEmpty() ? fullPlan.withoutRemovals() : fullPlan;

@@ -99,7 +99,10 @@ final class KanbanLedger {
                     "lost: %s",
                     kanban + " has reached only " + kanban.receivers);
             Flow flow = kanban.flow;
-            if (kanban.sender == RandomEdits.SOURCE && !flow.isExcused && !reroutedVersions.contains(flow.firstVersion) && flow.lastVersion - flow.firstVersion <= 1) {
+            if (kanban.sender == RandomEdits.SOURCE
+                    && !flow.isExcused
+                    && !reroutedVersions.contains(flow.firstVersion)
+                    && flow.lastVersion - flow.firstVersion <= 1) {
                 Set<Character> missed = idsOf(flow.firstVersion);
                 missed.retainAll(idsOf(flow.lastVersion));
                 missed.removeAll(flow.reached);

@@ -243,7 +243,8 @@ class RoutesBeforeWorkTest extends HostedRules {
         recordRoutes(microservices, pauseId, Map.of(), false);
     }
 
-    private void recordRoutes(String microservices, String pauseId, Map<String, String> detours, boolean awaitsPlan) throws IOException {
+    private void recordRoutes(String microservices, String pauseId, Map<String, String> detours, boolean awaitsPlan)
+            throws IOException {
         ServicesFile file = ServicesParser.parse(
                         ("microservices:\n" + microservices).getBytes(StandardCharsets.UTF_8), "services.yml")
                 .file()
