@@ -149,11 +149,8 @@ public final class SpillManager implements SpillControl.Pumps {
     @Override
     public void run(SpillObservation observed, List<String> shortQueues) {
         List<Spill> spills = observed.plan().spills();
-        for (String queue : pumps.keySet()) {
-            if (spills.stream().noneMatch(spill -> spill.queue().equals(queue))) {
-                stop(queue);
-            }
-        }
+        List<String> spilled = spills.stream().map(Spill::queue).toList();
+        pumps.keySet().stream().filter(queue -> !spilled.contains(queue)).forEach(this::stop);
         spills.stream().filter(observed.plan()::isReady).forEach(spill -> controlPump(spill, observed));
         updateReport(observed, shortQueues);
     }

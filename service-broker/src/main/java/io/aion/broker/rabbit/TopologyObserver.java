@@ -50,11 +50,8 @@ final class TopologyObserver {
 
     /** Reads only the queues, and takes the rest from the last {@link #observe}. */
     ObservedTopology observeQueues() throws IOException, InterruptedException {
-        return new ObservedTopology(
-                lastObservation.exchanges(),
-                readQueues(lastObservation.bindings()),
-                lastObservation.bindings(),
-                lastObservation.policies());
+        ObservedTopology last = lastObservation;
+        return new ObservedTopology(last.exchanges(), readQueues(last.bindings()), last.bindings(), last.policies());
     }
 
     /**

@@ -237,12 +237,12 @@ final class TopologyPasses implements TopologyEffects {
     }
 
     @Override
-    public CutOver announce(Topology desired, Plan plan, Map<String, String> detours) {
+    public CutOver announce(Topology desired, Plan plan, Set<String> unrouted, Map<String, String> detours) {
         // Record the new queues in the state before declaring them, so that no instance is started for them too early.
         state.setNewQueues(plan.newQueues());
         CutOver cutOver = routes.cutOver();
         if (state.fileOf(desired).orElse(null) instanceof ServicesFile file) {
-            boolean haveRoutesChanged = routes.record(file, plan.unroutedSenders(), detours);
+            boolean haveRoutesChanged = routes.record(file, unrouted, detours);
             storage.run(() -> payloadPolicies.write(file, service -> routes.has(file, service)));
             CutOver before = routes.cutOver();
             cutOver = routes.advanceCutOver(file, !plan.newQueues().isEmpty());

@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -150,11 +149,8 @@ record DrainState(
         }
         Map<String, List<Binding>> bindingsBySender = observed.bindings().stream()
                 .filter(Binding::toQueue)
-                .filter(binding -> Ownership.publisherOf(binding.source()).isPresent())
                 .collect(Collectors.groupingBy(
-                        binding -> Ownership.publisherOf(binding.source()).orElse(""),
-                        HashMap::new,
-                        Collectors.toList()));
+                        binding -> Ownership.publisherOf(binding.source()).orElse("")));
         Deque<InstanceRef> pending = new ArrayDeque<>(activeInstances);
         while (!pending.isEmpty()) {
             InstanceRef instance = pending.remove();
@@ -232,9 +228,7 @@ record DrainState(
 
     /** Returns whether a draining instance publishes through this exchange. */
     boolean needs(String exchange) {
-        return Ownership.publisherOf(exchange)
-                .filter(service -> removedInstances.stream()
-                        .anyMatch(instance -> instance.service().equals(service)))
-                .isPresent();
+        String publisher = Ownership.publisherOf(exchange).orElse("");
+        return removedInstances.stream().map(InstanceRef::service).anyMatch(publisher::equals);
     }
 }

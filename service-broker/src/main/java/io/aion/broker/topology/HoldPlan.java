@@ -13,6 +13,7 @@ import io.aion.topology.InstanceNumbers;
 import io.aion.topology.Names;
 import io.aion.topology.OutputRoutingKey;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -72,6 +73,32 @@ public final class HoldPlan {
                 .filter(desired.bindings()::contains)
                 .forEach(bindings::add);
         return new ObservedTopology(observed.exchanges(), observed.queues(), bindings, observed.policies());
+    }
+
+    /**
+     * Returns the senders that must wait for their routes. The hold does not cover the new name of a renamed source, so
+     * that source waits as long as any other sender. Its kanban could otherwise skip a microservice.
+     */
+    Set<String> withRenamedSources(Set<String> unrouted, ServicesFile file) {
+        Set<String> waiting = new HashSet<>(unrouted);
+        for (String source : gatedSources) {
+            if (!unrouted.isEmpty() && file.servicesByFormerName().get(source) instanceof Microservice renamed) {
+                waiting.add(renamed.name());
+            }
+        }
+        return waiting;
+    }
+
+    /**
+     * Returns the actions that end the hold of each source that has lost its last route. {@link TopologyPlan} removes
+     * those routes, so the gate would lead to {@code unrouted}.
+     */
+    List<TopologyAction> planDisconnects(Topology desired) {
+        return gatedSources.stream()
+                .filter(source -> desired.exchanges().containsKey(Names.afterExchange(source)))
+                .filter(source -> exists(gateBinding(source)) && !desired.bindings().contains(directBinding(source)))
+                .<TopologyAction>map(source -> new Unbind(gateBinding(source)))
+                .toList();
     }
 
     /** Returns whether the queue of held kanban exists. */

@@ -130,9 +130,7 @@ public sealed interface TopologyAction {
 
         /** Returns whether the plan deletes a queue whose consumers will wait for its replacement. */
         public boolean replacesConsumedQueue() {
-            return actions.stream()
-                    .anyMatch(
-                            action -> action instanceof DeleteQueue(Queue _, boolean allowConsumers) && allowConsumers);
+            return actions.stream().anyMatch(action -> action instanceof DeleteQueue delete && delete.evenIfRead());
         }
 
         private static boolean isAddition(TopologyAction action) {

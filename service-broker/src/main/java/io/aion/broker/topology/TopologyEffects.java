@@ -41,9 +41,10 @@ public interface TopologyEffects {
     /**
      * Tells programs and rules which routes RabbitMQ has, before the plan is executed. Returns the state of the cut-over.
      *
+     * @param unrouted the microservices that must not run on the desired file yet
      * @param detours the queues from which kanban are yet to be moved, each with the receiving microservice
      */
-    CutOver announce(Topology desired, Plan plan, Map<String, String> detours);
+    CutOver announce(Topology desired, Plan plan, Set<String> unrouted, Map<String, String> detours);
 
     /** Executes the due actions of the plan for the desired topology. */
     TopologyResult executePlan(Topology desired, List<TopologyAction> actions) throws IOException, InterruptedException;

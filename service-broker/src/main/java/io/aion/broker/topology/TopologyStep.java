@@ -11,7 +11,9 @@ import io.aion.services.change.MovedEdges;
 import io.aion.topology.Names;
 import java.io.IOException;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -126,11 +128,14 @@ public final class TopologyStep {
         if (input.isPartial() && !isIdle) {
             return Next.OBSERVE_ALL;
         }
-        CutOver cutOver = effects.announce(desired, plan, detours(input, spillPlan, isMoving));
+        Set<String> unrouted = holdPlan.withRenamedSources(plan.unroutedSenders(), input.file().orElse(ServicesFile.empty()));
+        CutOver cutOver = effects.announce(desired, plan, unrouted, detours(input, spillPlan, isMoving));
         if (cutOver.phase() == CutOver.Phase.PAUSING) {
             return Next.AWAIT_RULES;
         }
-        TopologyResult result = effects.executePlan(desired, cutOver.dueActions(plan));
+        List<TopologyAction> actions = new ArrayList<>(holdPlan.planDisconnects(desired));
+        actions.addAll(cutOver.dueActions(plan));
+        TopologyResult result = effects.executePlan(desired, actions);
         if (!effects.mayAct()) {
             return Next.END;
         }

@@ -7,6 +7,7 @@ import io.aion.spring.RoutesFile;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Map;
+import java.util.Set;
 
 /** Gives simulations in other packages a real {@link RoutesInPlace} that writes no file. */
 public final class UnpublishedRoutes {
@@ -23,8 +24,8 @@ public final class UnpublishedRoutes {
     }
 
     /** Records a plan, and returns the next state of the cut-over. */
-    public CutOver record(ServicesFile file, Plan plan, Map<String, String> detours) {
-        routes.record(file, plan.unroutedSenders(), detours);
+    public CutOver record(ServicesFile file, Plan plan, Set<String> unrouted, Map<String, String> detours) {
+        routes.record(file, unrouted, detours);
         return routes.advanceCutOver(file, !plan.newQueues().isEmpty());
     }
 

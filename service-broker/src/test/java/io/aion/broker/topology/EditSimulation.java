@@ -258,6 +258,8 @@ final class EditSimulation implements PendingFile {
         lastChangeAt = rabbit.now;
         ledger.versions.add(file);
         Objects.requireNonNull(broker).setDesired(file);
+        // The model assumes that a removed source stops at once.
+        broker.work();
     }
 
     void trace(Object event) {

@@ -86,12 +86,12 @@ final class SimulatedBroker implements TopologyEffects {
     }
 
     @Override
-    public CutOver announce(Topology topology, Plan plan, Map<String, String> detours) {
+    public CutOver announce(Topology topology, Plan plan, Set<String> unrouted, Map<String, String> detours) {
         rabbit.detours = detours;
         if (isDesired(topology) && plan.unroutedSenders().isEmpty()) {
             simulation.ledger.routedVersion = simulation.ledger.version();
         }
-        return isDesired(topology) ? routes.record(file, plan, detours) : routes.cutOver();
+        return isDesired(topology) ? routes.record(file, plan, unrouted, detours) : routes.cutOver();
     }
 
     @Override
