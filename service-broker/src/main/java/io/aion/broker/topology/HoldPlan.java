@@ -96,7 +96,8 @@ public final class HoldPlan {
     List<TopologyAction> planDisconnects(Topology desired) {
         return gatedSources.stream()
                 .filter(source -> desired.exchanges().containsKey(Names.afterExchange(source)))
-                .filter(source -> exists(gateBinding(source)) && !desired.bindings().contains(directBinding(source)))
+                .filter(source ->
+                        exists(gateBinding(source)) && !desired.bindings().contains(directBinding(source)))
                 .<TopologyAction>map(source -> new Unbind(gateBinding(source)))
                 .toList();
     }

@@ -128,7 +128,8 @@ public final class TopologyStep {
         if (input.isPartial() && !isIdle) {
             return Next.OBSERVE_ALL;
         }
-        Set<String> unrouted = holdPlan.withRenamedSources(plan.unroutedSenders(), input.file().orElse(ServicesFile.empty()));
+        Set<String> unrouted =
+                holdPlan.withRenamedSources(plan.unroutedSenders(), input.file().orElse(ServicesFile.empty()));
         CutOver cutOver = effects.announce(desired, plan, unrouted, detours(input, spillPlan, isMoving));
         if (cutOver.phase() == CutOver.Phase.PAUSING) {
             return Next.AWAIT_RULES;
