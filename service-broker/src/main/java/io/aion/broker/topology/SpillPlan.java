@@ -123,9 +123,8 @@ public final class SpillPlan {
             }
             // Postpone a rename while the target is too new to receive kanban. TopologyPlan would not wait by itself,
             // because the spill leaves the target without bindings.
-            if (!isOldEnough(spill.target())) {
-                Ownership.serviceOf(spill.queue()).ifPresent(successors::remove);
-            }
+            String receiver = Names.instanceOf(spill.target()).service();
+            successors.values().removeIf(next -> receiver.equals(next.service()) && !isOldEnough(spill.target()));
         }
         Set<Binding> bindings = new LinkedHashSet<>();
         for (Binding binding : desired.bindings()) {

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * kanban may be sent, the next edit may arrive, and the service broker may crash or lose RabbitMQ. A program may stall,
  * which starts a spill.
  *
- * <p>A run fails if a kanban is lost or unrouted, if a program gets a batch, if a detour was not published, or if the last
+ * <p>A run fails if a kanban is lost or unrouted, if a program gets a batch, if a detour was not published, if a wait times out without a cause, or if the last
  * edit does not take effect. {@code -Daion.seed=S} repeats a run, and prints all that happens.
  */
 final class EditSimulation implements PendingFile {
@@ -210,6 +210,7 @@ final class EditSimulation implements PendingFile {
 
     void onRerouted(String text) {
         trace(text);
+        check(stalled != 0, "timed out although no program has stalled: %s", text);
         situations.add("rerouted");
         ledger.reroutedVersions.add(ledger.version());
     }
