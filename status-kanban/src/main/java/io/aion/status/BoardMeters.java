@@ -68,18 +68,12 @@ final class BoardMeters implements MeterSource {
                         registry, () -> valueOrZero(instance, line -> orNaN(line.waiting())), service, number),
                 AionMeter.AGE.gauge(
                         registry, () -> valueOrZero(instance, line -> orNaN(line.ageMs()) / 1_000), service, number),
-                AionMeter.HOP.gauge(
-                        registry,
-                        () -> valueOrZero(instance, line -> toSeconds(line.hopP50Ms())),
-                        service,
-                        number,
-                        "0.5"),
-                AionMeter.HOP.gauge(
-                        registry,
-                        () -> valueOrZero(instance, line -> toSeconds(line.hopP99Ms())),
-                        service,
-                        number,
-                        "0.99"));
+                AionMeter.HOP.gauge(registry, () -> hopSeconds(instance, Line::hopP50Ms), service, number, "0.5"),
+                AionMeter.HOP.gauge(registry, () -> hopSeconds(instance, Line::hopP99Ms), service, number, "0.99"));
+    }
+
+    private double hopSeconds(Instance instance, Function<Line, @Nullable Double> millis) {
+        return valueOrZero(instance, line -> toSeconds(millis.apply(line)));
     }
 
     private double valueOrZero(Instance instance, ToDoubleFunction<Line> getter) {

@@ -80,16 +80,9 @@ public record WorkerStatus(
 
         /** Creates a status without health or versions. The note, if any, is appended to the reason. */
         WorkerStatus toStatus(String name, int microserviceCount, String note) {
-            return new WorkerStatus(
-                    name,
-                    state.name().toLowerCase(Locale.ROOT),
-                    reason.isEmpty() || note.isEmpty() ? reason + note : reason + "; " + note,
-                    microserviceCount,
-                    null,
-                    null,
-                    "",
-                    "",
-                    false);
+            String why = reason.isEmpty() || note.isEmpty() ? reason + note : reason + "; " + note;
+            String stateName = state.name().toLowerCase(Locale.ROOT);
+            return new WorkerStatus(name, stateName, why, microserviceCount, null, null, "", "", false);
         }
     }
 

@@ -104,25 +104,15 @@ public record DeviceCalls(
     private DeviceAnswer query(String device, LinkCall call, JsonNode workerStatus) throws InterruptedException {
         LinkAnswer response = call(device, call, BROADCAST_TIMEOUT);
         JsonNode nullNode = NullNode.getInstance();
-        DeviceAnswer answer = new DeviceAnswer(
-                device,
-                response.status(),
-                response.status() == 200 ? response.json() : nullNode,
-                response.errorMessage(),
-                0L,
-                nullNode);
+        int status = response.status();
+        JsonNode body = status == 200 ? response.json() : nullNode;
+        DeviceAnswer answer = new DeviceAnswer(device, status, body, response.errorMessage(), 0L, nullNode);
         if (answer.hasDefiniteAnswer()) {
             return answer;
         }
-        return workerStatus.hasNonNull("health")
-                ? new DeviceAnswer(
-                        device,
-                        answer.status(),
-                        nullNode,
-                        answer.problem(),
-                        workerStatus.path("ageMs").asLong(0),
-                        workerStatus.path("health"))
-                : new DeviceAnswer(device, answer.status(), nullNode, answer.problem(), null, nullNode);
+        JsonNode health = workerStatus.hasNonNull("health") ? workerStatus.path("health") : nullNode;
+        Long ageMs = health.isNull() ? null : workerStatus.path("ageMs").asLong(0);
+        return new DeviceAnswer(device, status, nullNode, answer.problem(), ageMs, health);
     }
 
     private LinkAnswer call(String device, LinkCall call, Duration timeout) throws InterruptedException {

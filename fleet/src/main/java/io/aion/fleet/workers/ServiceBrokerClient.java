@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
@@ -59,9 +58,7 @@ public final class ServiceBrokerClient {
     /** Returns the program folders, with their version IDs, that this device has yet to fetch. */
     Map<String, String> missingPrograms(Map<String, String> programs) throws IOException, InterruptedException {
         JsonNode response = call("POST", "/api/programs/lacking", programs);
-        Map<String, String> missing = new LinkedHashMap<>();
-        response.forEachEntry((folder, id) -> missing.put(folder, id.asString()));
-        return missing;
+        return JsonMapper.shared().readerForMapOf(String.class).readValue(response);
     }
 
     /** Returns the response of {@code GET /api/workers}, or an empty array without a service broker. */
@@ -75,10 +72,7 @@ public final class ServiceBrokerClient {
      */
     Map<String, Assignment> reportRoster(Roster roster) throws IOException, InterruptedException {
         JsonNode response = call("PUT", "/api/workers", roster);
-        Map<String, Assignment> parts = new LinkedHashMap<>();
-        response.forEachEntry(
-                (name, part) -> parts.put(name, JsonMapper.shared().convertValue(part, Assignment.class)));
-        return parts;
+        return JsonMapper.shared().readerForMapOf(Assignment.class).readValue(response);
     }
 
     /** Sends a value as JSON. A GET request ignores the value. */
