@@ -79,7 +79,7 @@ test("promotes an untested change after confirmation", async ({ page }) => {
     return route.fulfill({ json: answers.rollout });
   });
   await page.goto("./#rollout");
-  await expect(headline(page)).toContainText("No kanban has tested the change.");
+  await expect(headline(page)).toContainText("Too few kanban have tested the change.");
   await expect(page.getByText("press-04: each keeps its current revision")).toBeVisible();
   await page.getByRole("button", { name: "Promote to all" }).click();
   await expect(page.getByText("Give all devices a change that no kanban has tested?")).toBeVisible();

@@ -167,6 +167,7 @@ components:
             traceparent: {type: string, description: As the first of its flow had it}
             aion-delivered-in: {type: string, description: 'Queue that had delivered it before AION moved it'}
             aion-resent: {type: integer, description: 'Time at which it was dead-lettered, if a person has resent it'}
+            aion-from-device: {type: string, description: The other device from which it came}
             aion-timer: {type: string, description: 'Name of the timer whose call was given up'}
             aion-unknown: {type: string, maxLength: 65536, contentEncoding: binary, description: 'Fields of a gRPC message that AION does not know, as bytes; for receivers on gRPC only'}
     finishedHeaders:

@@ -44,7 +44,7 @@ export interface ErasureBegun { erasures: number }
 export interface ErasureReport { erasures: ErasureView[]; terms: Term[] }
 export interface ErasureRequest { dryRun?: boolean; from?: string | null; person?: string | null; service?: string | null; to?: string | null }
 export interface ErasureView { asked: string; done: string | null; gone: ErasedCounts; id: string; tried: string | null; waits: string[]; what: string }
-export interface Evidence { before: number | null; devices: string[]; figure: string; microservice: string; now: number; others: number | null; reason: string; text: string; worse: boolean }
+export interface Evidence { before: number | null; devices: string[]; figure: string; microservice: string; now: number; others: number | null; reason: string; text: string; undecided: boolean; worse: boolean }
 export interface Explanation { instances: ExplanationInstance[]; name: string }
 export interface ExplanationInstance { causes: ExplanationShown[]; copy: number; mode: string; number: number; state: string }
 export interface ExplanationShown { code: string; todo: string; what: string }
@@ -59,7 +59,7 @@ export interface HealthFactsDisk { hoursUntilFull: number | null; staysAtPercent
 export interface HealthFactsInstance { cause: string; condition: "RUNNING" | "RESTING" | "STARTING" | "OBSTRUCTED" | "BACKING_OFF" | "FAILED" | "NOT_HANDLING" | "OUTAGE" | "CANT_JUDGE"; cure: string; failures: number; forMs: number; number: number; reason: string; restarts: number; service: string; state: string }
 export interface HealthFactsLog { message: string; seconds: number }
 export interface HealthFactsMissedCycle { cause: string; goal: number; onTime: number; service: string }
-export interface HealthFactsParked { count: number; reason: string }
+export interface HealthFactsParked { count: number; reason: string; senders: Record<string, WorkerHealthSender> }
 export interface HealthFactsRoom { full: Record<string, string[]>; lowDisk: string; overflows: NamedQueueFileOverflow[]; spills: HealthFactsSpilled[] }
 export interface HealthFactsRuleStorage { noReplica: boolean; stateLosses: Record<string, string> }
 export interface HealthFactsSpilled { dropped: SpillFileDropped | null; ended: string | null; hoursLeft: number | null; kanban: number; receiver: string; since: string }
@@ -168,10 +168,11 @@ export interface WaitingSearchQueued { kanban: KanbanView; since: string | null 
 export interface WaitingSearchWaitingKanban { arrivalsPerMinute: number | null; behind: number; headFound: boolean; kanban: WaitingSearchQueued[]; missing: number; workMs: number | null }
 export interface Wanted { ahead: string | null; dryRun: boolean; kanban: string[]; person: Person | null; span: Span | null; until: string }
 export interface WorkerHealth { complete: boolean; dead: number; givenUp: number; headline: string; lost: number; reason: string; service: string; services: WorkerHealthService[]; severity: string; trouble: string; troubleMs: number; troubles: DeviceTrouble[]; uptimeMs: number; waiting: number }
-export interface WorkerHealthService { errorLines: number; givenUp: number; handled: number; name: string; reason: string; restarts: number; sent: number; state: string; trouble: string; waiting: number; workMicros: number }
+export interface WorkerHealthSender { failed: number; failedAgeMs: number; received: number }
+export interface WorkerHealthService { errorLines: number; givenUp: number; handled: number; name: string; reason: string; restarts: number; senders: Record<string, WorkerHealthSender>; sent: number; state: string; trouble: string; waiting: number; workMicros: number }
 export interface WorkerMasterAddress { host: string; name: string; port: number }
 export interface WorkerReport { file: WorkerReportFileStatus; health: WorkerHealth | null; master: WorkerMasterAddress; obeys: boolean; processId: number; refusal: string; refusedVersion: string }
 export interface WorkerReportAssignment { text: string; version: string }
 export interface WorkerReportFileStatus { aionVersion: string | null; edited: boolean | null; failedUpgrade: UpgradeFailure | null; fromMaster: boolean; secrets: string[]; version: string }
-export interface WorkerReportRoster { connected?: Record<string, WorkerReport>; duplicates?: Record<string, string>; joined?: Record<string, string> }
+export interface WorkerReportRoster { connected?: Record<string, WorkerReport>; duplicates?: Record<string, string>; health?: WorkerHealth | null; joined?: Record<string, string> }
 export interface WorkerStatus { ageMs: number | null; aionVersion: string; health: WorkerHealth | null; microservices: number; name: string; original: boolean; revision: string; state: string; why: string }

@@ -24,7 +24,7 @@ describe("a roll-out", () => {
 
   it("does not count as healthy until kanban have tested it", () => {
     expect(headlineText(rollout("running", ["running"], { untried: true, evidence: [evidence("restarts", 0, 0, 0)] }))).toBe(
-      "note: No kanban has tested the change. The roll-out is waiting at 1 of 60 devices.",
+      "note: Too few kanban have tested the change. The roll-out is waiting at 1 of 60 devices.",
     );
     expect(headlineText(rollout("done", ["skipped", "skipped", "skipped"]))).toBe("rest: An operator promoted the change to all devices. AION still stops the roll-out if the change causes failures.");
     expect(headlineText(rollout("done", ["passed", "passed", "passed"]))).toBe("rest: The roll-out is done. AION still stops the roll-out if the change causes failures.");

@@ -19,7 +19,7 @@ export function rolloutHeadline(rollout: Rollout, { rollout: words, format }: Wo
     case "none":
       return headline("rest", words.none);
     case "running":
-      // `untried` means that the current step has timed out without receiving any kanban.
+      // `untried` means that the current step has timed out without enough kanban for a verdict.
       if (rollout.untried) return headline("note", words.untried, words.waitsAt(changed, total));
       return headline(
         rollout.evidence.length > 0 ? "ok" : "rest",

@@ -11,8 +11,8 @@ export const rolloutInEnglish = {
   reached: (changed: number, total: number) => `The change has reached ${changed} of ${total} ${total === 1 ? "device" : "devices"}.`,
   stepEndsIn: (duration: string) => `This step takes at least ${duration} more.`,
   awaitingEvidence: "AION needs more data to evaluate the change.",
-  /** Shown when a step has timed out without receiving any kanban. */
-  untried: "No kanban has tested the change.",
+  /** Shown when a step has timed out without enough kanban for a verdict. */
+  untried: "Too few kanban have tested the change.",
   waitsAt: (changed: number, total: number) => `The roll-out is waiting at ${changed} of ${total} ${total === 1 ? "device" : "devices"}.`,
   promoted: "An operator promoted the change to all devices.",
   pausedAt: (changed: number, total: number) => `The roll-out is paused at ${changed} of ${total} ${total === 1 ? "device" : "devices"}.`,
@@ -69,7 +69,7 @@ export const rolloutInJapanese: typeof rolloutInEnglish = {
   reached: (changed, total) => `${total} 台中 ${changed} 台に変更を適用中`,
   stepEndsIn: (duration) => `この段階はあと ${duration}以上かかります`,
   awaitingEvidence: "判定の材料を待っています",
-  untried: "変更はまだかんばんで試されていません",
+  untried: "変更を判定するには、かんばんが足りません",
   waitsAt: (changed, total) => `${total} 台中 ${changed} 台で待機中`,
   promoted: "変更は手動ですべてのデバイスに適用されました",
   pausedAt: (changed, total) => `${total} 台中 ${changed} 台で一時停止中`,

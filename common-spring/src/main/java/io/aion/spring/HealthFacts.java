@@ -156,8 +156,18 @@ public record HealthFacts(
      */
     public record Worker(String name, String state, String why, long ageMs, List<DeviceTrouble> troubles) {}
 
-    /** The number of a microservice's dead or unrouted kanban, and the reason for the latest. */
-    public record ParkedCount(int count, String reason) {}
+    /**
+     * The number of a microservice's dead or unrouted kanban, and the reason for the latest.
+     *
+     * @param senders the kanban of the last queue that came from other devices, by device. Their {@code received} is 0
+     */
+    public record ParkedCount(int count, String reason, Map<String, WorkerHealth.Sender> senders) {
+
+        /** Defaults the senders, which an older service broker omits. */
+        public ParkedCount {
+            senders = Objects.requireNonNullElse(senders, Map.of());
+        }
+    }
 
     /**
      * The live status of the kanban traffic, from status-kanban.

@@ -1,6 +1,7 @@
 package io.aion.spring;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
 /**
@@ -74,6 +75,7 @@ public record WorkerHealth(
      * @param workMicros counter: microseconds spent in its handlers
      * @param restarts counter: restarts after unexpected exits
      * @param errorLines counter: log lines with the level error
+     * @param senders the kanban that came from other devices, by device. An older release sends none
      */
     public record Service(
             String name,
@@ -86,5 +88,30 @@ public record WorkerHealth(
             long givenUp,
             long workMicros,
             long restarts,
-            long errorLines) {}
+            long errorLines,
+            Map<String, Sender> senders) {
+
+        /** Defaults the senders, which an older release omits. */
+        public Service {
+            senders = Objects.requireNonNullElse(senders, Map.of());
+        }
+    }
+
+    /**
+     * The kanban that one other device has sent to a microservice.
+     *
+     * @param received counter: the kanban that arrived
+     * @param failed the number of these kanban that are in the dead-letter queue now
+     * @param failedAgeMs how long ago the kanban that failed last had arrived; 0 without failures
+     */
+    public record Sender(long received, long failed, long failedAgeMs) {
+
+        /** No kanban. */
+        public static final Sender NONE = new Sender(0, 0, 0);
+
+        /** Adds the counts, and takes the age from the later failures. */
+        public Sender plus(Sender later) {
+            return new Sender(received + later.received, failed + later.failed, later.failedAgeMs);
+        }
+    }
 }

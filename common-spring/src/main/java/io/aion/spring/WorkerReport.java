@@ -84,9 +84,13 @@ public record WorkerReport(
      * @param joined the public key of each joined device, by name
      * @param connected the last report of each connected worker
      * @param duplicates maps a worker's name to the address of a second device that claims the same name
+     * @param health the master's own health, which shows how the workers' kanban fare there; null if unknown
      */
     public record Roster(
-            Map<String, String> joined, Map<String, WorkerReport> connected, Map<String, String> duplicates) {
+            Map<String, String> joined,
+            Map<String, WorkerReport> connected,
+            Map<String, String> duplicates,
+            @Nullable WorkerHealth health) {
 
         public Roster {
             joined = Map.copyOf(joined);

@@ -7,6 +7,7 @@ import io.aion.fleet.help.AlertPublisher;
 import io.aion.fleet.workers.DeviceApi;
 import io.aion.messaging.BrokerAddress;
 import io.aion.send.api.HealthController;
+import io.aion.send.transfer.Transfers;
 import io.aion.send.trust.HttpProxy;
 import io.aion.spring.AionHome;
 import io.aion.spring.AionProperties;
@@ -37,8 +38,8 @@ class HealthConfiguration {
     }
 
     @Bean
-    HealthWatch healthWatch(DeviceApi api, HomeWatch home, Clock clock) {
-        return new HealthWatch(api, home::troubles, clock);
+    HealthWatch healthWatch(DeviceApi api, HomeWatch home, Transfers transfers, Clock clock) {
+        return new HealthWatch(api, home::troubles, transfers::receivedFor, clock);
     }
 
     /**

@@ -73,8 +73,13 @@ class WorkerLinkConfiguration {
     }
 
     @Bean
-    WorkerLinks workerLinks(TrustedSockets sockets, ServiceBrokerClient broker, DeviceApi api, LinkSettings settings) {
-        WorkerLinks links = new WorkerLinks(sockets.devices(), broker, api, settings);
+    WorkerLinks workerLinks(
+            TrustedSockets sockets,
+            ServiceBrokerClient broker,
+            DeviceApi api,
+            HealthWatch health,
+            LinkSettings settings) {
+        WorkerLinks links = new WorkerLinks(sockets.devices(), broker, api, health, settings);
         sockets.setWorkerHandler(
                 accepted -> links.serve(accepted.socket(), accepted.device(), accepted.refusalReason()));
         return links;

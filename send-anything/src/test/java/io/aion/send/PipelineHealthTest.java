@@ -58,6 +58,7 @@ class PipelineHealthTest {
         HealthWatch watch = new HealthWatch(
                 (path, _) -> JsonMapper.shared().writeValueAsBytes(facts.get(path)),
                 _ -> List.of(alerts),
+                _ -> Map.of(),
                 Clock.systemUTC());
         // The first check loads classes, and could exceed the indicator's timeout.
         watch.current(false);

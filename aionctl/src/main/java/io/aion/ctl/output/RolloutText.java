@@ -46,7 +46,7 @@ public final class RolloutText {
                         "VERDICT",
                         metric -> metric.at("worse").isTrue()
                                 ? "worse" + (metric.text("reason").isEmpty() ? "" : ": " + metric.text("reason"))
-                                : "ok");
+                                : metric.at("undecided").isTrue() ? "too few to judge" : "ok");
         if (!rollout.items("evidence").isEmpty()) {
             lines.add("");
             lines.addAll(metricTable.lines(width));

@@ -28,6 +28,9 @@ public final class TrailHeaders {
     /** Holds the time at which the sender's handler returned, in epoch microseconds. */
     public static final String LEFT = "aion-left";
 
+    /** Holds the name of the other device that sent the kanban. The receiving device sets it. */
+    public static final String FROM_DEVICE = "aion-from-device";
+
     public static final String TRACEPARENT = "traceparent";
     /** Holds the unknown protobuf fields of a gRPC message, so that the next gRPC receiver gets them. */
     public static final String UNKNOWN_FIELDS = "aion-unknown";

@@ -4,12 +4,14 @@ import io.aion.spring.DeviceTrouble;
 import io.aion.spring.HealthFacts;
 import io.aion.spring.PipelineTrouble;
 import io.aion.spring.WorkerHealth;
+import io.aion.spring.WorkerHealth.Sender;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +27,7 @@ final class HealthTally {
     private static final int MAX_SERVICES = 200;
     private static final DeviceTrouble HEALTHY = PipelineTrouble.NONE.createAlert("", "");
 
+    private final Function<String, Map<String, Long>> receivedCounts;
     private final Map<String, ServiceCounters> countersByService = new HashMap<>();
     /** The previous dead-letter counts. Null until first read, so that old dead letters do not count as new. */
     private @Nullable Map<String, HealthFacts.ParkedCount> lastDeadLetters;
@@ -62,6 +65,10 @@ final class HealthTally {
         private final InstanceSum errorLines = new InstanceSum();
         private long deadLettered;
         private long queueLength;
+    }
+
+    HealthTally(Function<String, Map<String, Long>> receivedCounts) {
+        this.receivedCounts = receivedCounts;
     }
 
     /** Updates the counters, and builds the health report from the facts and their alerts. */
@@ -169,6 +176,18 @@ final class HealthTally {
                 counters.deadLettered,
                 counters.workMicros.total,
                 counters.restarts.total,
-                counters.errorLines.total);
+                counters.errorLines.total,
+                senders(worstInstance.service()));
+    }
+
+    /** Joins the kanban that other devices have sent to a microservice with its dead letters. */
+    private Map<String, Sender> senders(String service) {
+        Map<String, Sender> senders = new HashMap<>();
+        receivedCounts.apply(service).forEach((device, count) -> senders.put(device, new Sender(count, 0, 0)));
+        if (lastDeadLetters != null && lastDeadLetters.get(service) instanceof HealthFacts.ParkedCount parked) {
+            // Failures count only where the total is known. It is not if a program has set nextDeviceName.
+            senders.replaceAll((device, sender) -> sender.plus(parked.senders().getOrDefault(device, Sender.NONE)));
+        }
+        return senders;
     }
 }

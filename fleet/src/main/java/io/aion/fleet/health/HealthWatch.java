@@ -49,12 +49,12 @@ public final class HealthWatch {
     private final HealthSource api;
     private final Function<HealthFacts.Board, List<DeviceTrouble>> localAlertFinder;
     private final Clock clock;
-    private final HealthTally tally = new HealthTally();
+    private final HealthTally tally;
     private final long startNanos = System.nanoTime();
     private final AtomicBoolean isChecking = new AtomicBoolean();
     private volatile @Nullable WorkerHealth latestHealth;
     /** The start of the last background check. The initial value makes the first check due at once. */
-    private long checkedAtMs = -CHECK_INTERVAL.toMillis();
+    private volatile long checkedAtMs = -CHECK_INTERVAL.toMillis();
 
     private HealthFacts facts = HealthFacts.NONE;
 
@@ -62,16 +62,21 @@ public final class HealthWatch {
      * Creates a watcher.
      *
      * @param localAlertFinder finds the alerts that no service reports, such as a read-only disk
+     * @param receivedCounts returns how many kanban each other device has sent to the given microservice
      */
     public HealthWatch(
-            HealthSource api, Function<HealthFacts.Board, List<DeviceTrouble>> localAlertFinder, Clock clock) {
+            HealthSource api,
+            Function<HealthFacts.Board, List<DeviceTrouble>> localAlertFinder,
+            Function<String, Map<String, Long>> receivedCounts,
+            Clock clock) {
+        tally = new HealthTally(receivedCounts);
         this.api = api;
         this.localAlertFinder = localAlertFinder;
         this.clock = clock;
     }
 
     /**
-     * Returns the latest health without blocking, and starts a new check if one is due. Call it from only one thread.
+     * Returns the latest health without blocking, and starts a new check if one is due.
      *
      * @param onUpdate runs when that check completes
      * @return null if there is no recent result

@@ -18,6 +18,7 @@ import io.aion.programs.ContentHash;
 import io.aion.services.DevicePart;
 import io.aion.services.split.SplitFile;
 import io.aion.spring.ProblemException;
+import io.aion.spring.WorkerHealth;
 import io.aion.spring.WorkerReport;
 import java.time.Clock;
 import java.time.Duration;
@@ -87,9 +88,9 @@ final class RolloutCoordinator {
         stepWatch = new StepWatch(activity, trialStarter, slotNanos, nanoClock);
     }
 
-    /** Processes the reports of the connected workers, and advances the roll-out. */
-    void update(Map<String, WorkerReport> reports) {
-        activity.recordReports(reports);
+    /** Processes the reports of the connected workers and the master's own health, and advances the roll-out. */
+    void update(Map<String, WorkerReport> reports, @Nullable WorkerHealth masterHealth) {
+        activity.recordReports(reports, masterHealth);
         replan();
         if (stepWatch.isDue()
                 && plannedState instanceof RolloutState state
@@ -275,6 +276,7 @@ final class RolloutCoordinator {
             }
         } else {
             stepWatch.reset();
+            activity.histories().values().forEach(ActivityHistory::startRollout);
         }
         return true;
     }

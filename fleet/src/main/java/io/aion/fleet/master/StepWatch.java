@@ -84,11 +84,12 @@ final class StepWatch {
                     .orElse(null);
         }
         regressionSinceNanos = verdict.hasRegression() ? regressionSinceNanos : evaluatedAtNanos;
-        verdict = activity.compare(state, rollout, changes);
         // Long after the change, rates and handling times differ for unrelated reasons, so only failures count. This
-        // applies in two cases: all steps have passed or were skipped (wasAccepted), or the step has had no kanban for
-        // too long (hasTimedOut).
-        if (rollout.wasAccepted() || hasTimedOut()) {
+        // applies in two cases: all steps have passed or were skipped (wasAccepted), or the step has waited for kanban
+        // for too long (hasTimedOut).
+        boolean isLate = rollout.wasAccepted() || hasTimedOut();
+        verdict = activity.compare(state, rollout, changes);
+        if (isLate) {
             verdict = verdict.onlyFailures(changes.values().stream()
                     .flatMap(workerChange -> workerChange.servicesToTest().stream())
                     .collect(Collectors.toSet()));
@@ -150,7 +151,7 @@ final class StepWatch {
 
     private boolean hasTimedOut() {
         return timer != null
-                && timer.phase() == Phase.UNTRIED
+                && (timer.phase() == Phase.UNTRIED || verdict.hasUndecided())
                 && nanoClock.getAsLong() - timer.startNanos() >= ActivityHistory.MAX_STEP_SLOTS * slotNanos;
     }
 }

@@ -9,6 +9,7 @@ import io.aion.fleet.rollout.PartChanges;
 import io.aion.fleet.rollout.Rollout;
 import io.aion.fleet.rollout.RolloutState;
 import io.aion.fleet.rollout.StepVerdict;
+import io.aion.spring.WorkerHealth;
 import io.aion.spring.WorkerReport;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -19,6 +20,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the recent reports of workers, and converts them to the inputs of roll-out decisions.
@@ -45,12 +47,32 @@ final class WorkerActivity {
         this.nanoClock = nanoClock;
     }
 
-    /** Records the reports of all connected workers. */
-    void recordReports(Map<String, WorkerReport> reports) {
+    /** Records the reports of all connected workers, and what became of their kanban on other devices. */
+    void recordReports(Map<String, WorkerReport> reports, @Nullable WorkerHealth masterHealth) {
         latestReports = reports;
         long slot = currentSlot();
         reports.forEach(
                 (name, report) -> historyOf(name).add(slot, report.file().version(), report.health()));
+        reports.forEach((name, report) -> recordReceivers(name, report.health()));
+        // Each worker reports the master's name.
+        reports.values().stream()
+                .limit(1)
+                .forEach(any -> recordReceivers(any.master().name(), masterHealth));
+    }
+
+    /** Adds the kanban that a device's microservices have received to the histories of the workers that sent them. */
+    private void recordReceivers(String device, @Nullable WorkerHealth health) {
+        if (health == null || !health.complete()) {
+            return;
+        }
+        for (WorkerHealth.Service service : health.services()) {
+            service.senders().forEach((worker, counts) -> {
+                if (histories.get(worker) instanceof ActivityHistory history) {
+                    long arrival = nanoClock.getAsLong() - counts.failedAgeMs() * 1_000_000;
+                    history.addReceiver(currentSlot(), Math.floorDiv(arrival, slotNanos), device, service, counts);
+                }
+            });
+        }
     }
 
     /** Forgets the history of every worker that is not in the set. */

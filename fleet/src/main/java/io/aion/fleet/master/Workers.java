@@ -60,7 +60,7 @@ public final class Workers {
     private final WorkerHolds holds;
     private final RolloutCoordinator rollouts;
     private final Map<String, WorkerState> workerStates = new HashMap<>();
-    private Roster roster = new Roster(Map.of(), Map.of(), Map.of());
+    private Roster roster = new Roster(Map.of(), Map.of(), Map.of(), null);
     private long rosterAtNanos;
     private boolean hasWriteFailed;
 
@@ -263,7 +263,7 @@ public final class Workers {
     }
 
     private void updateRollout() {
-        rollouts.update(isRosterFresh() ? roster.connected() : Map.of());
+        rollouts.update(isRosterFresh() ? roster.connected() : Map.of(), roster.health());
     }
 
     /**

@@ -40,6 +40,16 @@ public record Activity(
                 downSeconds + other.downSeconds);
     }
 
+    /** Returns the number of kanban that were handled or have failed. */
+    long attempts() {
+        return kanbanCount() + givenUp;
+    }
+
+    /** Returns this activity, or that of a longer period if this one has too few kanban to show a failure rate. */
+    Activity orIfFew(Activity longer) {
+        return attempts() < MIN_SAMPLE_SIZE && longer.attempts() > attempts() ? longer : this;
+    }
+
     /** Returns the larger of handled and sent, because a source only sends. */
     long kanbanCount() {
         return Math.max(handled, sent);

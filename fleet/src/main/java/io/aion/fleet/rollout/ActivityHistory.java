@@ -1,12 +1,14 @@
 package io.aion.fleet.rollout;
 
 import io.aion.spring.WorkerHealth;
+import io.aion.spring.WorkerHealth.Sender;
 import io.aion.spring.WorkerHealth.Service;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +48,11 @@ public final class ActivityHistory {
      */
     private final Map<String, Activity> totalsSinceChange = new HashMap<>();
 
+    /** The share of {@link #totalsSinceChange} that came after the start of the newest roll-out. */
+    private final Map<String, Activity> totalsSinceRollout = new HashMap<>();
+    /** The last report of each receiver; see {@link #addReceiver}. */
+    private final Map<String, Receiver> receivers = new HashMap<>();
+
     private final Map<String, Long> firstKanbanSlots = new HashMap<>();
     private String version = "";
     /** The slot in which the worker first reported its current part. */
@@ -53,6 +60,8 @@ public final class ActivityHistory {
 
     private @Nullable WorkerHealth lastHealth;
     private long lastHealthSlot;
+
+    private record Receiver(String device, String reason, Sender counts) {}
 
     /**
      * Records a report. A repeated report adds no activity.
@@ -65,6 +74,7 @@ public final class ActivityHistory {
             changeSlot = slot;
             slotsByService.clear();
             totalsSinceChange.clear();
+            totalsSinceRollout.clear();
             firstKanbanSlots.clear();
         }
         if (health == null || !health.complete()) {
@@ -82,6 +92,32 @@ public final class ActivityHistory {
         slotsByService
                 .values()
                 .forEach(bySlot -> bySlot.headMap(slot - MAX_STEP_SLOTS).clear());
+    }
+
+    /**
+     * Records what became of this worker's kanban at a receiver: a microservice on another device. A receiver is listed
+     * like a microservice of the worker, under a name such as {@code recorder on office}. Its kanban count as handled
+     * unless they fail later.
+     *
+     * @param failedSlot the slot in which the kanban that failed last had arrived. A backlog delays failures
+     * @param counts the receiver's current counts for this worker
+     */
+    public void addReceiver(long slot, long failedSlot, String device, Service service, Sender counts) {
+        String name = service.name() + " on " + device;
+        Receiver last = receivers.put(name, new Receiver(device, service.reason(), counts));
+        Sender before = last == null ? Sender.NONE : last.counts();
+        // Earlier kanban may stem from the worker's previous part.
+        long firstSlot = changeSlot + SHUTDOWN_SLOTS;
+        long received = slot < firstSlot ? 0 : increase(before.received(), counts.received());
+        long failed = failedSlot < firstSlot ? 0 : increase(before.failed(), counts.failed());
+        // After a restart of the receiver's device, its dead letters are older than its count of received kanban.
+        failed = Math.min(failed, counts.received());
+        addActivity(slot, name, new Activity(0, received - failed, 0, failed, 0, 0, 0, 0));
+    }
+
+    /** Marks the start of a roll-out, from which {@link #sinceRollout} counts. */
+    public void startRollout() {
+        totalsSinceRollout.clear();
     }
 
     private void addDifference(long slot, WorkerHealth from, WorkerHealth to) {
@@ -115,6 +151,7 @@ public final class ActivityHistory {
             return;
         }
         totalsSinceChange.merge(service, activity, Activity::plus);
+        totalsSinceRollout.merge(service, activity, Activity::plus);
         if (activity.kanbanCount() > 0) {
             firstKanbanSlots.putIfAbsent(service, slot);
         }
@@ -150,6 +187,16 @@ public final class ActivityHistory {
     /** Returns a microservice's total activity since it restarted with the current part. */
     public Activity sinceChange(String service) {
         return totalsSinceChange.getOrDefault(service, Activity.NONE);
+    }
+
+    /** Returns a microservice's total activity since the roll-out started, or since the part changed if that was later. */
+    Activity sinceRollout(String service) {
+        return totalsSinceRollout.getOrDefault(service, Activity.NONE);
+    }
+
+    /** Returns the device of a receiver, or empty if the name is that of a microservice of the worker itself. */
+    Optional<String> receiverDevice(String name) {
+        return Optional.ofNullable(receivers.get(name)).map(Receiver::device);
     }
 
     long changeSlot() {
@@ -200,11 +247,12 @@ public final class ActivityHistory {
         for (String service : services()) {
             Collection<Activity> stableSlots = slotsFrom(firstStableSlot(service), service);
             Activity sum = totalSince(firstStableSlot(service), service);
+            Activity failures = total(service).orIfFew(sinceChange(service));
             baselines.put(
                     service,
-                    hasOutage || stableSlots.size() < 2 || sum.kanbanCount() == 0
-                            ? new Baseline(total(service), 0)
-                            : new Baseline(sum, dispersion(stableSlots, sum)));
+                    hasOutage || stableSlots.size() < 2 || sum.kanbanCount() == 0 || sum.seconds() == 0
+                            ? new Baseline(total(service), 0, failures)
+                            : new Baseline(sum, dispersion(stableSlots, sum), failures));
         }
         return baselines;
     }
@@ -229,8 +277,8 @@ public final class ActivityHistory {
 
     /** Returns the reason that the worker last reported for a microservice's state; may be empty. */
     String lastReason(String service) {
-        if (lastHealth == null) {
-            return "";
+        if (lastHealth == null || receivers.containsKey(service)) {
+            return receivers.get(service) instanceof Receiver receiver ? receiver.reason() : "";
         }
         return lastHealth.services().stream()
                 .filter(serviceHealth -> serviceHealth.name().equals(service))

@@ -153,7 +153,7 @@ public final class RolloutPlan {
         return switch (phase(rollout, workers)) {
             case ALL_AWAY, DELIVERING, UNTRIED -> rollout;
             case WATCHING ->
-                (hasMinTimeElapsed && hasEnoughEvidence) || hasMaxTimeElapsed
+                ((hasMinTimeElapsed && hasEnoughEvidence) || hasMaxTimeElapsed) && !verdict.hasUndecided()
                         ? passStep(rollout, workers, verdict, hasEnoughEvidence ? "" : FEW_KANBAN_NOTE, now)
                         : rollout;
             case UNDELIVERED -> hasMinTimeElapsed ? addSubstitutes(rollout, workers, verdict, now) : rollout;
@@ -175,7 +175,7 @@ public final class RolloutPlan {
      */
     public static Rollout afterTrial(
             Rollout rollout, List<AffectedWorker> workers, StepVerdict verdict, TrialVerdict trial, Instant now) {
-        boolean isHealthy = !verdict.hasRegression() && verdict.givenUp().isEmpty();
+        boolean isHealthy = !verdict.hasRegression() && verdict.givenUp().isEmpty() && !verdict.hasUndecided();
         return switch (trial.outcome()) {
             // HARM means that the change would dead-letter kanban, SAME that no output differs, and OPEN is
             // inconclusive.

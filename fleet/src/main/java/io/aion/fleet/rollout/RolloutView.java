@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  * @param away the unavailable workers: those that the change affects, but that are disconnected, upgrading or not
  *     sending metrics. Excludes held workers
  * @param held the workers on hold, which keep their current configuration regardless of the roll-out
- * @param untried whether the step is still untested after its maximum duration, because no kanban has arrived. Such a
- *     step keeps waiting
+ * @param untried whether the step has no verdict after its maximum duration, because no kanban has arrived, or too few
+ *     to judge some failures. Such a step keeps waiting
  * @param trial the dry run's status, as a sentence. AION starts a dry run on logged kanban if a step gets no live
  *     kanban. Empty if there is no dry run
  */
@@ -82,6 +82,9 @@ public record RolloutView(
         String trialSentence = trialText.isEmpty()
                 ? ""
                 : trialText.substring(0, 1).toUpperCase(Locale.ROOT) + trialText.substring(1) + ".";
+        String waitSentence = rollout.active() && verdict.hasUndecided()
+                ? " The step waits for more kanban, because some have failed, but too few to judge the change."
+                : "";
         List<StepView> steps = new ArrayList<>();
         for (Step step : rollout.steps()) {
             steps.add(new StepView(
@@ -89,7 +92,7 @@ public record RolloutView(
         }
         return new RolloutView(
                 rollout.wasAccepted() ? "done" : rollout.state().name().toLowerCase(Locale.ROOT),
-                (RolloutMessages.summary(rollout, workers) + " " + trialSentence).strip(),
+                (RolloutMessages.summary(rollout, workers) + waitSentence + " " + trialSentence).strip(),
                 revision,
                 previousRevision,
                 rollout.startedAt(),

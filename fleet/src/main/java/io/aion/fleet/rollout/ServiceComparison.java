@@ -11,7 +11,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -59,6 +58,9 @@ final class ServiceComparison {
     }
 
     List<Evidence> evidence() {
+        if (isReceiver()) {
+            return compareDeadLetters().stream().toList();
+        }
         return Stream.of(
                         compareDeadLetters(),
                         compareRestarts(),
@@ -87,36 +89,46 @@ final class ServiceComparison {
      * letters. If there are few recent kanban, it uses the totals since the change.
      */
     Optional<Evidence> compareDeadLetters() {
-        GroupActivity canary = GroupActivity.sum(service, canaryWorkers, worker -> {
-            Activity recent = worker.history().total(service);
-            Activity total = worker.history().sinceChange(service);
-            return recent.kanbanCount() < MIN_SAMPLE_SIZE && total.seconds() > recent.seconds() ? total : recent;
-        });
-        GroupActivity control = controlSinceChange();
-        ToDoubleFunction<Activity> attempts = activity -> activity.kanbanCount() + activity.givenUp();
-        double attemptCount = attempts.applyAsDouble(canary.current());
-        if (attemptCount == 0) {
-            return Optional.empty();
-        }
+        long fromSlot = changeSlot();
+        GroupActivity canary =
+                failures(canaryWorkers, past -> past.total(service).orIfFew(past.sinceChange(service)));
+        GroupActivity control = failures(
+                controlWorkers, past -> past.totalSince(fromSlot, service).orIfFew(past.sinceRollout(service)));
+        long attempts = canary.current().attempts();
+        long failed = canary.current().givenUp();
+        long baselineAttempts = canary.baseline().attempts();
+        Function<Activity, @Nullable Double> share = ratio(Activity::givenUp, Activity::attempts);
         // A baseline of N kanban can miss a failure rate of 1/N by chance. Tolerate that rate, but at least 0.1 % and
-        // at most 1 %.
-        double toleratedShare = Math.max(
-                0.001, 1 / Math.max(MIN_SAMPLE_SIZE, (double) canary.baseline().kanbanCount()));
-        double expected = attemptCount * (toleratedShare + canary.expectedRate(control, Activity::givenUp, attempts));
-        boolean isRegression = exceedsThreshold(canary.current().givenUp(), expected, 3);
-        String text = String.format(
-                Locale.ROOT,
-                "%s %d of %.0f kanban on %s",
-                service.isEmpty() ? "microservices failed on or lost" : service + " failed on",
-                canary.current().givenUp(),
-                attemptCount,
-                canary.formatNames());
-        long baselineAttempts =
-                canary.baseline().kanbanCount() + canary.baseline().givenUp();
+        // at most 1 %, or at most the control group's rate if that is higher.
+        double missedShare = 1.0 / baselineAttempts;
+        double usualShare = canary.expectedRate(control, Activity::givenUp, Activity::attempts);
+        double controlShare = orZero(share.apply(control.baseline().plus(control.current())));
+        double expected = attempts
+                * Math.max(Math.clamp(missedShare, 0.001, 0.01) + usualShare, Math.min(missedShare, controlShare));
+        boolean isRegression = exceedsThreshold(failed, expected, 3);
+        boolean isUndecided = !isRegression && failed > 2 * expected && attempts < MIN_SAMPLE_SIZE;
+        String text = (service.isEmpty() ? "microservices failed on or lost " : service + " failed on ") + failed
+                + " of " + attempts + (isReceiver() ? " kanban from " : " kanban on ") + canary.formatNames();
         if (baselineAttempts > 0) {
             text += "; before the change, " + canary.baseline().givenUp() + " of " + baselineAttempts;
         }
-        return toEvidence("givenUp", isRegression, canary, control, ratio(Activity::givenUp, attempts), text);
+        return toEvidence("givenUp", isRegression, canary, control, share, text)
+                .map(evidence -> isUndecided ? evidence.asUndecided() : evidence);
+    }
+
+    /** Sums a group's activity, with the baseline for failed kanban. */
+    private GroupActivity failures(List<ComparedWorker> workers, Function<ActivityHistory, Activity> current) {
+        Stream<Activity> now = workers.stream().map(ComparedWorker::history).map(current);
+        Stream<Activity> before =
+                workers.stream().map(worker -> worker.baselineOf(service).failures());
+        return new GroupActivity(
+                workers, now.reduce(Activity.NONE, Activity::plus), before.reduce(Activity.NONE, Activity::plus));
+    }
+
+    /** Returns whether the microservice runs on another device, so that only its failed kanban are known. */
+    boolean isReceiver() {
+        return canaryWorkers.stream()
+                .anyMatch(worker -> worker.history().receiverDevice(service).isPresent());
     }
 
     /**
@@ -125,7 +137,7 @@ final class ServiceComparison {
      */
     private Optional<Evidence> compareRestarts() {
         GroupActivity canary = canaryTotal();
-        GroupActivity control = controlSinceChange();
+        GroupActivity control = controlSince(changeSlot(), _ -> true);
         Activity current = canary.current();
         double usualDownShare = canary.expectedRate(control, Activity::downSeconds, Activity::seconds);
         // Beyond the usual values, tolerate being down for 25 % of the time, and 0.1 restarts a minute. Long.MIN_VALUE
@@ -255,15 +267,9 @@ final class ServiceComparison {
                 && canary.current().sent() == 0
                 && canary.current().handled() * usualOutputRatio >= MIN_SAMPLE_SIZE
                 && (control.current().handled() == 0 || control.current().sent() > 0);
-        return isRegression
-                ? toEvidence(
-                        "rate",
-                        true,
-                        canary,
-                        control,
-                        ratio(Activity::sent, Activity::seconds),
-                        service + " sends no kanban on " + canary.formatNames())
-                : Optional.empty();
+        String text = service + " sends no kanban on " + canary.formatNames();
+        return toEvidence("rate", isRegression, canary, control, ratio(Activity::sent, Activity::seconds), text)
+                .filter(Evidence::worse);
     }
 
     /**
@@ -301,7 +307,8 @@ final class ServiceComparison {
                 metric.apply(canary.baseline()),
                 metric.apply(control.current()),
                 text,
-                reason));
+                reason,
+                false));
     }
 
     private GroupActivity canaryTotal() {
@@ -309,13 +316,11 @@ final class ServiceComparison {
                 service, canaryWorkers, worker -> worker.history().total(service));
     }
 
-    private GroupActivity controlSinceChange() {
-        long fromSlot = canaryWorkers.stream()
+    private long changeSlot() {
+        return canaryWorkers.stream()
                 .mapToLong(worker -> worker.history().changeSlot())
                 .min()
                 .orElse(Long.MAX_VALUE);
-        return GroupActivity.sum(
-                service, controlWorkers, worker -> worker.history().totalSince(fromSlot, service));
     }
 
     /** Sums the canary group's activity since the microservice became stable. */
@@ -332,7 +337,10 @@ final class ServiceComparison {
      * in both groups.
      */
     private GroupActivity controlFor(GroupActivity canary, Predicate<ComparedWorker> filter) {
-        long fromSlot = firstStableSlot(canary);
+        return controlSince(firstStableSlot(canary), filter);
+    }
+
+    private GroupActivity controlSince(long fromSlot, Predicate<ComparedWorker> filter) {
         return GroupActivity.sum(
                 service,
                 controlWorkers.stream().filter(filter).toList(),

@@ -15,8 +15,9 @@ import java.util.TreeSet;
  * @param evidence the compared metrics, regressions first
  * @param enough whether the sample is large enough: the changed workers have handled enough kanban to reveal a
  *     regression
- * @param givenUp the dead-letter counts: for each worker that has any, the number of kanban that have failed under the
- *     change in the last few minutes (the period that {@link ActivityHistory} retains)
+ * @param givenUp the dead-letter counts: for each device that has any, the number of kanban that have failed under the
+ *     change in the last few minutes (the period that {@link ActivityHistory} retains). For a receiver of several
+ *     workers, it is the count of the worst one
  */
 public record StepVerdict(List<Evidence> evidence, boolean enough, Map<String, Long> givenUp) {
 
@@ -35,18 +36,19 @@ public record StepVerdict(List<Evidence> evidence, boolean enough, Map<String, L
             services.addAll(worker.history().services());
             // The services include the pseudo-service WHOLE_DEVICE, the total of the whole device. Take the largest
             // count, because that total can lag behind the count of one microservice.
-            worker.history().services().stream()
-                    .map(service -> worker.history().total(service).givenUp())
-                    .filter(count -> count > 0)
-                    .forEach(count -> deadLetterCounts.merge(worker.name(), count, Math::max));
+            for (String service : worker.history().services()) {
+                String device = worker.history().receiverDevice(service).orElse(worker.name());
+                deadLetterCounts.merge(device, worker.history().total(service).givenUp(), Math::max);
+            }
         }
+        deadLetterCounts.values().removeIf(count -> count == 0);
         services.remove(ActivityHistory.WHOLE_DEVICE);
         List<Evidence> evidence = new ArrayList<>();
         List<ServiceComparison> busyServices = new ArrayList<>();
         for (String service : services) {
             ServiceComparison comparison = new ServiceComparison(service, changedWorkers, controlGroup);
             evidence.addAll(comparison.evidence());
-            if (comparison.hasKanban()) {
+            if (comparison.hasKanban() && !comparison.isReceiver()) {
                 busyServices.add(comparison);
             }
         }
@@ -55,7 +57,7 @@ public record StepVerdict(List<Evidence> evidence, boolean enough, Map<String, L
         if (evidence.stream().noneMatch(Evidence::worse)) {
             new ServiceComparison(ActivityHistory.WHOLE_DEVICE, changedWorkers, controlGroup)
                     .compareDeadLetters()
-                    .filter(Evidence::worse)
+                    .filter(total -> total.worse() || total.undecided())
                     .ifPresent(evidence::add);
         }
         evidence.sort(Comparator.comparing(metric -> !metric.worse()));
@@ -82,6 +84,11 @@ public record StepVerdict(List<Evidence> evidence, boolean enough, Map<String, L
                         .toList(),
                 enough,
                 givenUp);
+    }
+
+    /** Returns whether a microservice has more failed kanban than expected, but too few for a verdict. */
+    public boolean hasUndecided() {
+        return evidence.stream().anyMatch(Evidence::undecided);
     }
 
     /** Returns whether there is a regression. If so, the first evidence describes it. */

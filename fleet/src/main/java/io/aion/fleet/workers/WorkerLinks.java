@@ -1,6 +1,8 @@
 package io.aion.fleet.workers;
 
+import io.aion.fleet.health.HealthWatch;
 import io.aion.spring.CallerHeaders;
+import io.aion.spring.WorkerHealth;
 import io.aion.spring.WorkerReport;
 import io.aion.spring.WorkerReport.Assignment;
 import io.aion.spring.WorkerReport.Roster;
@@ -45,6 +47,7 @@ public final class WorkerLinks implements AutoCloseable {
     private final JoinedDevices devices;
     private final ServiceBrokerClient broker;
     private final DeviceApi api;
+    private final HealthWatch health;
     private final LinkSettings settings;
     private final Map<String, WorkerLink> linksByWorker = new HashMap<>();
     private final Map<String, DuplicateConnection> duplicates = new HashMap<>();
@@ -119,10 +122,16 @@ public final class WorkerLinks implements AutoCloseable {
     }
 
     /** Creates an instance. Polling begins with {@link #start}. */
-    public WorkerLinks(JoinedDevices devices, ServiceBrokerClient broker, DeviceApi api, LinkSettings settings) {
+    public WorkerLinks(
+            JoinedDevices devices,
+            ServiceBrokerClient broker,
+            DeviceApi api,
+            HealthWatch health,
+            LinkSettings settings) {
         this.devices = devices;
         this.broker = broker;
         this.api = api;
+        this.health = health;
         this.settings = settings;
     }
 
@@ -309,7 +318,8 @@ public final class WorkerLinks implements AutoCloseable {
         linksByWorker.forEach((name, link) -> reports.put(name, link.report));
         Map<String, String> duplicateHosts = new HashMap<>();
         duplicates.forEach((name, duplicate) -> duplicateHosts.put(name, duplicate.host()));
-        return new Roster(devices.publicKeys(), reports, duplicateHosts);
+        WorkerHealth ownHealth = reports.isEmpty() ? null : health.latestAndRefresh(() -> {});
+        return new Roster(devices.publicKeys(), reports, duplicateHosts, ownHealth);
     }
 
     private synchronized void deliverRevokedKeys(Roster sentRoster, List<String> keys) {

@@ -29,7 +29,7 @@ class HealthTallyTest {
 
     private static final Instance RUNNING = press(Condition.RUNNING, 0, 0);
 
-    private final HealthTally tally = new HealthTally();
+    private final HealthTally tally = new HealthTally(_ -> Map.of());
     private final Map<String, String> warnings = new ConcurrentHashMap<>();
     /** The AION services that do not respond, each with its error. */
     private final Map<String, String> silent = new HashMap<>();
@@ -135,8 +135,9 @@ class HealthTallyTest {
 
     @Test
     void responseWithMissingFieldsMakesTheHealthUnknown() {
-        WorkerHealth health =
-                new HealthWatch((_, _) -> new byte[] {'{', '}'}, _ -> List.of(), Clock.systemUTC()).current(true);
+        WorkerHealth health = new HealthWatch(
+                        (_, _) -> new byte[] {'{', '}'}, _ -> List.of(), _ -> Map.of(), Clock.systemUTC())
+                .current(true);
 
         assertThat(health.trouble()).isEqualTo("unknown");
         // The reason names a missing field.
@@ -149,11 +150,12 @@ class HealthTallyTest {
         HealthWatch watch = new HealthWatch(
                 (path, _) -> JsonMapper.shared().writeValueAsBytes(answers.getOrDefault(path, Map.of())),
                 _ -> List.of(),
+                _ -> Map.of(),
                 Clock.systemUTC());
         answers.put("/api/facts/service-broker", HealthFacts.NONE.broker());
         answers.put("/api/facts/avis-backend", HealthFacts.NONE.avis());
         answers.put("/api/facts/status-kanban", boardWithParked(1));
-        answers.put("/api/dead/by/service", Map.of("press", new HealthFacts.ParkedCount(1, "too small")));
+        answers.put("/api/dead/by/service", Map.of("press", new HealthFacts.ParkedCount(1, "too small", Map.of())));
         WorkerHealth first = watch.current(true);
         assertThat(first.troubles()).extracting(DeviceTrouble::code).contains("dead");
 
@@ -206,7 +208,7 @@ class HealthTallyTest {
                 HealthFacts.NONE.log(),
                 HealthFacts.NONE.disk(),
                 HealthFacts.NONE.avis(),
-                dead == 0 ? Map.of() : Map.of("press", new HealthFacts.ParkedCount(dead, "too small")),
+                dead == 0 ? Map.of() : Map.of("press", new HealthFacts.ParkedCount(dead, "too small", Map.of())),
                 silent);
         troubles = Troubles.evaluate(facts, List.of(), troubles, Instant.ofEpochMilli(now));
         return tally.buildReport(facts, troubles, now);

@@ -21,6 +21,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -133,7 +134,8 @@ class AlertNotifierTest {
                 .orElseThrow();
         AionHome home = new AionHome(folder);
         HomeWatch homeWatch = new HomeWatch(home, () -> file);
-        HealthWatch health = new HealthWatch((path, _) -> idle(path), homeWatch::troubles, Clock.systemUTC());
+        HealthWatch health =
+                new HealthWatch((path, _) -> idle(path), homeWatch::troubles, _ -> Map.of(), Clock.systemUTC());
         AlertNotifier notifier = new AlertNotifier(
                 health,
                 homeWatch,

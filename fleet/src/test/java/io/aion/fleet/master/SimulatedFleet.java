@@ -21,6 +21,9 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -35,6 +38,7 @@ import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.util.FileSystemUtils;
 
 /**
@@ -49,6 +53,9 @@ final class SimulatedFleet implements AutoCloseable {
     static final class Load {
         double perSecond = 10;
         double shareGivenUp;
+        /** The share of its outputs on which the receiver {@code recorder} fails. */
+        double shareRefused;
+
         double errorsPerSecond;
         long micros = 20_000;
         boolean down;
@@ -67,6 +74,11 @@ final class SimulatedFleet implements AutoCloseable {
         private long givenUp;
         private long micros;
         private long errors;
+        /** When each kanban arrived on which the receiver is yet to fail. */
+        private final Deque<Long> doomed = new ArrayDeque<>();
+
+        private long failedAtReceiver;
+        private long lastFailedArrival;
     }
 
     final Set<String> away = new HashSet<>();
@@ -85,6 +97,12 @@ final class SimulatedFleet implements AutoCloseable {
     boolean upgradeHangs;
 
     String upgradeFault = "";
+    /** The device that runs the receiver {@code recorder}: the master, or a worker. */
+    String receiverDevice = "office";
+    /** The seconds for which kanban wait in the receiver's queue. */
+    int receiverBacklog;
+    /** The modes whose outputs the receiver can't read. */
+    Set<String> unreadableModes = Set.of("renames");
 
     private final Path folder;
     private final Random random;
@@ -191,20 +209,44 @@ final class SimulatedFleet implements AutoCloseable {
                 joined.put(name, "a2V5");
                 reports.put(name, report(press, idle.contains(name)));
             });
+            WorkerHealth master = withReceiver(null);
+            reports.computeIfPresent(
+                    receiverDevice,
+                    (_, report) -> new WorkerReport(
+                            1, report.master(), report.file(), true, "", "", withReceiver(report.health())));
             reports.keySet().removeAll(away);
-            workers.update(new Roster(joined, reports, Map.of())).forEach((name, part) -> {
-                Press press = press(name);
-                if (refusing.contains(name)) {
-                    press.refused = part.version();
-                    return;
-                }
-                press.text = part.text();
-                press.version = part.version();
-                press.changedAt = seconds;
-                everRan.computeIfAbsent(mode(press), _ -> new TreeSet<>()).add(name);
-            });
+            workers.update(new Roster(joined, reports, Map.of(), receiverDevice.equals("office") ? master : null))
+                    .forEach((name, part) -> {
+                        Press press = press(name);
+                        if (refusing.contains(name)) {
+                            press.refused = part.version();
+                            return;
+                        }
+                        press.text = part.text();
+                        press.version = part.version();
+                        press.changedAt = seconds;
+                        everRan.computeIfAbsent(mode(press), _ -> new TreeSet<>())
+                                .add(name);
+                    });
         }
         return time;
+    }
+
+    /** Returns a device's health with the receiver as a further microservice. */
+    private WorkerHealth withReceiver(@Nullable WorkerHealth health) {
+        Map<String, WorkerHealth.Sender> senders = new HashMap<>();
+        presses.forEach((name, press) -> {
+            while (!press.doomed.isEmpty() && press.doomed.getFirst() + receiverBacklog <= seconds) {
+                press.lastFailedArrival = press.doomed.removeFirst();
+                press.failedAtReceiver++;
+            }
+            long ageMs = (seconds - press.lastFailedArrival) * 1_000;
+            senders.put(name, new WorkerHealth.Sender(press.sent, press.failedAtReceiver, ageMs));
+        });
+        senders.remove(receiverDevice);
+        List<WorkerHealth.Service> services = new ArrayList<>(health == null ? List.of() : health.services());
+        services.add(new WorkerHealth.Service("recorder", "running", "", "no field kg", 0, 0, 0, 0, 0, 0, 0, senders));
+        return new WorkerHealth(seconds * 1_000, true, "ok", "", "", "well", "", 0, 0, 0, 0, 0, services, List.of());
     }
 
     private Future<TrialResult> tryOnLog(String worker, Release target, String earlier, Instant until) {
@@ -246,6 +288,10 @@ final class SimulatedFleet implements AutoCloseable {
             } else {
                 press.handled++;
                 press.sent += load.swallows ? 0 : 1;
+                if (unreadableModes.contains(mode(press))
+                        || (load.shareRefused > 0 && random.nextDouble() < load.shareRefused)) {
+                    press.doomed.add(seconds);
+                }
                 press.micros += (long) (load.micros * random.nextExponential());
             }
         }
@@ -265,7 +311,8 @@ final class SimulatedFleet implements AutoCloseable {
                         press.givenUp,
                         press.micros,
                         0,
-                        press.errors))
+                        press.errors,
+                        Map.of()))
                 .toList();
         return new WorkerReport(
                 1,

@@ -266,7 +266,7 @@ class WorkerPartsTest {
     }
 
     private Map<String, Assignment> partsToSend() {
-        return workers.update(new Roster(joined, connected, Map.of()));
+        return workers.update(new Roster(joined, connected, Map.of(), null));
     }
 
     private List<String> states() {

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -248,12 +249,8 @@ final class IncomingConnection implements AutoCloseable {
             markAnswered();
             return false;
         }
-        context.publishers()
-                .enqueue(
-                        hello,
-                        message,
-                        socket::isClosed,
-                        outcome -> onOutcome(hello.from(), message.sequence(), sizeKib, outcome));
+        Consumer<Outcome> onOutcome = outcome -> onOutcome(hello.from(), message, sizeKib, outcome);
+        context.publishers().enqueue(hello, message, socket::isClosed, onOutcome);
         return true;
     }
 
@@ -265,16 +262,17 @@ final class IncomingConnection implements AutoCloseable {
         }
     }
 
-    private void onOutcome(String device, long sequence, int sizeKib, Outcome outcome) {
+    private void onOutcome(String device, Frame.KanbanMessage message, int sizeKib, Outcome outcome) {
         memoryBudget.release(device, sizeKib);
         switch (outcome) {
             case Outcome.Confirmed(boolean isNew) -> {
                 if (isNew) {
                     context.onConfirmed().run();
+                    context.transfers().countReceived(device, message.service());
                 }
-                answers.add(new Frame.Accepted(sequence));
+                answers.add(new Frame.Accepted(message.sequence()));
             }
-            case Outcome.Refused(String reason) -> answers.add(new Frame.Refused(sequence, reason));
+            case Outcome.Refused(String reason) -> answers.add(new Frame.Refused(message.sequence(), reason));
             // The device resends unanswered kanban on its next connection.
             case Outcome.Unknown() -> socket.close();
         }

@@ -5,6 +5,7 @@ import io.aion.log.DirectCopy;
 import io.aion.messaging.KanbanRefused;
 import io.aion.messaging.message.Micros;
 import io.aion.messaging.message.PublishTarget;
+import io.aion.messaging.message.TrailHeaders;
 import io.aion.messaging.sending.KanbanSender;
 import io.aion.send.plan.IncomingRoute;
 import io.aion.send.protocol.Frame;
@@ -16,6 +17,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
@@ -297,15 +299,15 @@ final class QueuePublisher implements AutoCloseable {
             case IncomingRoute.AsOutput asOutput ->
                 targetSender.forward(
                         asOutput.target(),
-                        withLocalTimes(properties),
+                        withLocalHeaders(properties),
                         localizer.localizeBody(
                                 this.senderName, message, properties, asOutput.folderName(), asOutput.readers()));
             case IncomingRoute.Direct direct -> {
                 // A worker is a device that a master manages. If several workers receive the same kanban, each gives
                 // its copy a new ID.
                 boolean needsOwnId = config.isWorker() && MessagePropertiesCodec.isCopy(message.properties());
-                AMQP.BasicProperties outgoingProperties =
-                        withLocalTimes(needsOwnId ? KanbanLocalizer.withOwnId(properties, config.name()) : properties);
+                AMQP.BasicProperties outgoingProperties = withLocalHeaders(
+                        needsOwnId ? KanbanLocalizer.withOwnId(properties, config.name()) : properties);
                 byte[] body = localizer.localizeBody(this.senderName, message, properties, direct.folderName(), 1);
                 // Log the kanban first, so that it precedes the outputs that the next service derives from it.
                 CompletableFuture<Void> logged = logSender.forward(
@@ -319,11 +321,10 @@ final class QueuePublisher implements AutoCloseable {
         };
     }
 
-    private AMQP.BasicProperties withLocalTimes(AMQP.BasicProperties properties) {
-        return properties
-                .builder()
-                .headers(KanbanLocalizer.localizeHeaders(properties.getHeaders(), Micros.now(clock)))
-                .build();
+    private AMQP.BasicProperties withLocalHeaders(AMQP.BasicProperties properties) {
+        Map<String, Object> headers = KanbanLocalizer.localizeHeaders(properties.getHeaders(), Micros.now(clock));
+        headers.put(TrailHeaders.FROM_DEVICE, senderName);
+        return properties.builder().headers(headers).build();
     }
 
     private void answerWhenDone(PendingKanban kanban, CompletableFuture<@Nullable Void> result, boolean isNew) {

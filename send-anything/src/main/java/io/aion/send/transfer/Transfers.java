@@ -16,6 +16,7 @@ public final class Transfers {
     private static final String OVERFLOW_KEY = "";
 
     private final Map<String, DeviceTraffic> trafficByDevice = new ConcurrentHashMap<>();
+    private final Map<String, Map<String, Long>> receivedByService = new ConcurrentHashMap<>();
 
     /** Returns the traffic of the named device. */
     public DeviceTraffic traffic(String device) {
@@ -30,6 +31,17 @@ public final class Transfers {
     /** Returns the traffic of all devices, by name. */
     public Map<String, DeviceTraffic> all() {
         return new TreeMap<>(trafficByDevice);
+    }
+
+    /** Counts a kanban that a device has sent to a microservice of this device. */
+    public void countReceived(String device, String service) {
+        Map<String, Long> counts = receivedByService.computeIfAbsent(service, _ -> new ConcurrentHashMap<>());
+        counts.merge(trafficByDevice.containsKey(device) ? device : OVERFLOW_KEY, 1L, Long::sum);
+    }
+
+    /** Returns how many kanban each device has sent to a microservice since AION started. */
+    public Map<String, Long> receivedFor(String service) {
+        return Map.copyOf(receivedByService.getOrDefault(service, Map.of()));
     }
 
     /**

@@ -10,6 +10,7 @@ import io.aion.messaging.message.KanbanLogLine;
 import io.aion.messaging.message.ManualAction;
 import io.aion.services.ServicesFile;
 import io.aion.spring.HealthFacts.ParkedCount;
+import io.aion.spring.WorkerHealth.Sender;
 import io.aion.topology.Names;
 import java.io.IOException;
 import java.time.Clock;
@@ -146,15 +147,21 @@ public final class DeadLetters implements AutoCloseable {
      */
     public synchronized Map<String, ParkedCount> countByService(List<String> queueNames) throws IOException {
         Map<String, ParkedCount> counts = new TreeMap<>();
-        BinaryOperator<ParkedCount> sum = (a, b) -> new ParkedCount(a.count() + b.count(), b.reason());
+        BinaryOperator<ParkedCount> sum = (a, b) -> new ParkedCount(a.count() + b.count(), b.reason(), b.senders());
         for (HeldQueue queue : refresh(queueNames)) {
             queue.byService.forEach((service, letters) -> {
                 String reason = reader.decode(letters.lastEntry().getValue()).reason();
-                counts.merge(service, new ParkedCount(letters.size(), reason), sum);
+                Map<String, Sender> senders = new TreeMap<>();
+                for (Letter letter : letters.values()) {
+                    long ageMs = clock.millis() - letter.route().sentMicros() / 1_000;
+                    senders.merge(letter.route().device(), new Sender(0, 1, ageMs), Sender::plus);
+                }
+                senders.remove("");
+                counts.merge(service, new ParkedCount(letters.size(), reason, senders), sum);
             });
             if (queue.unreadCount > 0) {
                 String reason = "there are too many dead letters; AION reads these after you resend or drop others";
-                counts.merge(UNREAD, new ParkedCount(queue.unreadCount, reason), sum);
+                counts.merge(UNREAD, new ParkedCount(queue.unreadCount, reason, Map.of()), sum);
             }
         }
         return counts;

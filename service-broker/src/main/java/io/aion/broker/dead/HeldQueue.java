@@ -38,7 +38,7 @@ final class HeldQueue extends DefaultConsumer {
     private static final int MAX_PREFETCH = 2_000;
     /** RabbitMQ loads all messages that it may deliver into its memory at once. */
     private static final long PREFETCH_BYTES = 16 << 20;
-    /** A held message takes about 170 bytes of the heap, but 1 kB in RabbitMQ, which blocks all senders at 400 MB. */
+    /** A held message takes about 200 bytes of the heap, but 1 kB in RabbitMQ, which blocks all senders at 400 MB. */
     private static final int MAX_HELD = 50_000;
     /** How long to wait for requeued messages. RabbitMQ may drop some at the queue's limits. */
     private static final long REQUEUE_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -50,18 +50,25 @@ final class HeldQueue extends DefaultConsumer {
      *
      * @param tag the delivery tag, which ascends in the order of the queue
      * @param id the unique ID in the API
-     * @param service the microservice that failed on it, or else its sender; empty if neither is known
      * @param flowHash the hash code of its flow ID
      * @param offset where its copy starts
      * @param length the length of its copy
      */
-    record Letter(
-            HeldQueue queue, long tag, String id, String service, int flowHash, long offset, int length, int bytes) {
+    record Letter(HeldQueue queue, long tag, String id, Route route, int flowHash, long offset, int length, int bytes) {
         /** Reads the copy. This works on any thread, until the queue is released. */
         GetResponse read() {
             return queue.copies.read(offset, length);
         }
     }
+
+    /**
+     * Where a message came from and went to.
+     *
+     * @param service the microservice that failed on it, or else its sender; empty if neither is known
+     * @param device the other device from which it came; otherwise empty
+     * @param sentMicros when it was sent, or arrived from that device
+     */
+    record Route(String service, String device, long sentMicros) {}
 
     /** A message that has no unique ID yet. */
     private record Arrival(String baseId, Function<String, Letter> withId) {}
@@ -129,7 +136,7 @@ final class HeldQueue extends DefaultConsumer {
             }
             Letter letter = arrival.withId().apply(id);
             byService
-                    .computeIfAbsent(letter.service(), _ -> new LinkedHashMap<>())
+                    .computeIfAbsent(letter.route().service(), _ -> new LinkedHashMap<>())
                     .put(id, letter);
         }
     }
@@ -141,6 +148,8 @@ final class HeldQueue extends DefaultConsumer {
         var trail = TrailHeaders.read(properties, Clock.systemUTC());
         var failure = DeadHeaders.read(Objects.requireNonNullElse(properties.getHeaders(), Map.of()));
         String service = (failure.service().isEmpty() ? trail.service() : failure.service()).intern();
+        String device = TrailHeaders.stringValue(properties, TrailHeaders.FROM_DEVICE);
+        Route route = new Route(service, device.intern(), trail.sent());
         // The ID must fit in one URL path segment, whatever a third-party sender has set.
         String id = Objects.requireNonNullElse(properties.getMessageId(), "").replaceAll("[^A-Za-z0-9._:@+-]", "_");
         try {
@@ -150,7 +159,7 @@ final class HeldQueue extends DefaultConsumer {
             int bytes = body.length;
             arrivals.add(new Arrival(
                     id.isEmpty() ? "unnamed~" + number : id,
-                    unique -> new Letter(this, number, unique, service, flowHash, offset, length, bytes)));
+                    unique -> new Letter(this, number, unique, route, flowHash, offset, length, bytes)));
         } catch (IOException e) {
             if (writeFailure == null) {
                 writeFailedAtNanos = System.nanoTime();
@@ -181,8 +190,8 @@ final class HeldQueue extends DefaultConsumer {
         copies.markRemoved(letter.offset(), letter.length());
         removedLength += letter.length();
         removedCount++;
-        Objects.requireNonNull(byService.get(letter.service())).remove(letter.id());
-        byService.remove(letter.service(), Map.of());
+        Objects.requireNonNull(byService.get(letter.route().service())).remove(letter.id());
+        byService.remove(letter.route().service(), Map.of());
     }
 
     /**

@@ -76,8 +76,8 @@ class ManyDeadLettersTest {
             assertThat(letters.countByService(DEAD)).containsOnlyKeys("too-high");
             park("checker", 0, 5, 10);
             await().untilAsserted(() -> assertThat(letters.countByService(DEAD))
-                    .containsEntry("too-high", new ParkedCount(MANY, "reason " + (MANY - 1)))
-                    .containsEntry("checker", new ParkedCount(5, "reason 4")));
+                    .containsEntry("too-high", new ParkedCount(MANY, "reason " + (MANY - 1), Map.of()))
+                    .containsEntry("checker", new ParkedCount(5, "reason 4", Map.of())));
             assertThat(letters.list(new Selection(DEAD, null, "flow-checker-3", false)))
                     .extracting(ParkedKanban::id)
                     .containsExactly("checker-3");
@@ -90,7 +90,7 @@ class ManyDeadLettersTest {
             assertThat(letters.list(new Selection(DEAD, "checker", "", false)))
                     .extracting(ParkedKanban::id)
                     .containsExactly("checker-3");
-            assertThat(letters.countByService(DEAD)).containsEntry("checker", new ParkedCount(1, "reason 3"));
+            assertThat(letters.countByService(DEAD)).containsEntry("checker", new ParkedCount(1, "reason 3", Map.of()));
             // Each flow records its resend or deletion.
             await().until(() -> host.countMessages(Names.LOG_STREAM) == 4);
             assertThat(folder).isEmptyDirectory();

@@ -72,7 +72,7 @@ public final class RolloutStatusCommand extends AionCommand {
         return ExitCode.TAKEN_BACK;
     }
 
-    /** Returns whether the roll-out is stalled because no kanban has tested the change. */
+    /** Returns whether the roll-out is stalled because too few kanban have tested the change. */
     private static boolean isWaitingForKanban(Json rollout) {
         return rollout.at("untried").isTrue();
     }
