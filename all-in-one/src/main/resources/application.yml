@@ -14,7 +14,7 @@ management:
   server:
     address: 127.0.0.1
     port: 11090
-  endpoints.web.exposure.include: health,info,loggers,prometheus
+  endpoints.web.exposure.include: health,info,loggers,prometheus,fleet
   endpoint.health:
     probes.enabled: true
     show-details: always

@@ -38,7 +38,7 @@ public final class ServiceProgram {
                         "server.forward-headers-strategy=none",
                         "management.server.address=127.0.0.1",
                         "management.server.port=" + service.actuatorPort(),
-                        "management.endpoints.web.exposure.include=health,info,loggers,prometheus",
+                        "management.endpoints.web.exposure.include=health,info,loggers,prometheus,fleet",
                         // On Kubernetes, the manifests add INFO_POD and INFO_NODE.
                         "management.info.env.enabled=true",
                         "info.version=" + AionVersion.current(),

@@ -7,12 +7,12 @@ import io.aion.fleet.workers.LinkSettings;
 import io.aion.fleet.workers.MasterLink;
 import io.aion.fleet.workers.ServiceBrokerClient;
 import io.aion.fleet.workers.WorkerLinks;
+import io.aion.send.api.FleetMetricsEndpoint;
 import io.aion.send.api.WorkerCallController;
 import io.aion.send.incoming.RefusalDelay;
 import io.aion.send.trust.Enrolment;
 import io.aion.send.trust.TrustedSockets;
 import io.aion.spring.AionHome;
-import io.aion.spring.ApiGuard;
 import io.aion.spring.ApiToken;
 import io.aion.spring.programs.ProgramStore;
 import io.aion.spring.programs.UpgradeFiles;
@@ -20,9 +20,11 @@ import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 
 /** Configures the connections between a master and its workers. Any device can have either role. */
 @Configuration(proxyBeanMethods = false)
+@Import({WorkerCallController.class, FleetMetricsEndpoint.class})
 class WorkerLinkConfiguration {
 
     @Bean
@@ -36,9 +38,8 @@ class WorkerLinkConfiguration {
     }
 
     @Bean
-    WorkerCallController workerCallController(
-            WorkerLinks links, ServiceBrokerClient broker, DeviceApi api, LocalDeviceView device, ApiGuard guard) {
-        return new WorkerCallController(new DeviceCalls(links, broker, api, device::name), guard);
+    DeviceCalls deviceCalls(WorkerLinks links, ServiceBrokerClient broker, DeviceApi api, LocalDeviceView device) {
+        return new DeviceCalls(links, broker, api, device::name);
     }
 
     @Bean

@@ -33,6 +33,7 @@ final class GatewayRoutes {
             new PathRoute("/api/workers/trace", SEND_ANYTHING),
             new PathRoute("/api/workers", SERVICE_BROKER),
             new PathRoute("/api/board", STATUS_KANBAN),
+            new PathRoute("/api/metrics", STATUS_KANBAN),
             new PathRoute("/api/static", STATUS_KANBAN),
             new PathRoute("/api/kanban", REPLICATOR),
             new PathRoute("/api/trace", REPLICATOR),

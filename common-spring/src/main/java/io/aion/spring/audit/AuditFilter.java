@@ -30,11 +30,11 @@ public final class AuditFilter extends OncePerRequestFilter {
     private static final Pattern SEND_KANBAN_PATH = Pattern.compile("/api/services/[^/]+/[^/]+/kanban");
 
     /**
-     * Matches the paths that are not audited, even with a modifying method such as POST. They include queries, dry runs
+     * Matches the paths that are not audited, even with a modifying method such as POST. They include queries, dry runs, metrics
      * and static kanban (values that microservices store). Sign-ins are excluded because they write their own entries.
      */
     private static final Pattern EXCLUDED_PATHS = Pattern.compile(
-            "/api/((output|static|page|session)(/.*)?|file/(diff|trial)|programs/lacking|.*/rules/try)");
+            "/api/((output|static|metrics|page|session)(/.*)?|file/(diff|trial)|programs/lacking|.*/rules/try)");
 
     private final AuditLog log;
     private final ApiGuard guard;

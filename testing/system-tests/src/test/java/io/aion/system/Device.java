@@ -145,6 +145,10 @@ final class Device implements AutoCloseable {
         return grpc;
     }
 
+    int management() {
+        return management;
+    }
+
     Path home() {
         return home;
     }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.BiFunction;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -156,7 +157,7 @@ public class KanbanAutoConfiguration {
         }
     }
 
-    /** Registers this instance's {@code aion.microservice.kanban.*} meters. */
+    /** Registers this instance's {@code aion.microservice.kanban.*} meters, and pushes all meters to AION. */
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(MeterRegistry.class)
     static class KanbanMeters {
@@ -164,6 +165,11 @@ public class KanbanAutoConfiguration {
         @Bean
         MeterBinder kanbanMeterBinder(MicroserviceClient client) {
             return new ClientMeters(client);
+        }
+
+        @Bean
+        SmartInitializingSingleton kanbanMetricsPusher(BeanFactory beans, InstanceEnvironment environment) {
+            return () -> beans.getBeanProvider(MeterRegistry.class).forEach(it -> MetricsPusher.start(it, environment));
         }
     }
 }

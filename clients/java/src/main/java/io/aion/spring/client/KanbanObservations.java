@@ -28,13 +28,14 @@ final class KanbanObservations {
     }
 
     /** Calls the handler in an observation that continues the kanban's trace. */
-    void observeReceive(Work work, Handler handler) throws Exception {
+    void observeReceive(String listener, Work work, Handler handler) throws Exception {
         ReceiverContext<Work> context = new ReceiverContext<>((carrier, key) -> key.equals(TRACEPARENT_HEADER)
                 ? TraceContext.of(carrier.trail()).traceparent()
                 : null);
         context.setCarrier(work);
         Observation.createNotStarted("aion.microservice.listener", () -> context, registry.get())
                 .contextualName("kanban receive")
+                .lowCardinalityKeyValue("listener", listener)
                 .highCardinalityKeyValue("messaging.message.id", work.trail().id())
                 .observeChecked(() -> handler.handle(work));
     }

@@ -125,7 +125,7 @@ final class ListenerMethod implements Handler {
 
     @Override
     public void handle(Work work) throws Exception {
-        observations.observeReceive(work, this::invoke);
+        observations.observeReceive(name(), work, this::invoke);
     }
 
     private void invoke(Work work) throws Exception {
