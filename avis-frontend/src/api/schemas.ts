@@ -131,6 +131,7 @@ export interface SnapshotSummary { at: number; blank: boolean; idle: boolean }
 export interface Span { from: string; service: string; to: string }
 export interface SpillFileDropped { from: string; kanban: number; to: string }
 export interface StateEntry { due: number; evictable: boolean; value: Record<string, unknown> }
+export interface StateItem { kind: string; name: string; value: string }
 export interface StuckQueue { flow: string; held: number; idleMs: number; kanban: string; limitMs: number; number: number; outage: string; service: string; waiting: number }
 export interface SweepKept { path: string }
 export interface SweepPlan { disks: SweepPlanFullness[]; faults: string[]; files: SweepPlanLine[]; note: string; troubles: string[] }

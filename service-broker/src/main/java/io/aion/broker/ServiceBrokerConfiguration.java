@@ -18,6 +18,7 @@ import io.aion.broker.api.RolloutController;
 import io.aion.broker.api.ServiceController;
 import io.aion.broker.api.ShownInstances;
 import io.aion.broker.api.StandbyInterceptor;
+import io.aion.broker.api.StateController;
 import io.aion.broker.api.TrialController;
 import io.aion.broker.api.WaitingController;
 import io.aion.broker.api.WorkerController;
@@ -100,6 +101,7 @@ import org.springframework.core.env.Environment;
     ServiceController.class,
     OutputController.class,
     EnvironmentController.class,
+    StateController.class,
     FileController.class,
     AuditController.class,
     DeadController.class,

@@ -55,6 +55,7 @@ import io.aion.ctl.command.service.GetOwnPodsCommand;
 import io.aion.ctl.command.service.GetQueuesCommand;
 import io.aion.ctl.command.service.GetServicesCommand;
 import io.aion.ctl.command.service.RestartCommand;
+import io.aion.ctl.command.service.StateCommand;
 import io.aion.ctl.command.service.TopCommand;
 import io.aion.ctl.command.trial.ReplayCommand;
 import io.aion.ctl.command.trial.TestCommand;
@@ -122,6 +123,7 @@ public final class CommandTree {
             command("describe", DescribeCommand.class),
             command("explain", ExplainCommand.class),
             command("restart", RestartCommand.class),
+            command("state", StateCommand.class),
             command("env", EnvCommand.class),
             command("trace", TraceCommand.class),
             command("logs", LogsCommand.class),

@@ -5,6 +5,8 @@ import io.aion.messaging.KanbanRefused;
 import io.aion.messaging.state.JournalRecord.UnsentOutputs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -17,6 +19,7 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -67,6 +70,40 @@ public final class StoredState {
         if (journal != null) {
             journal.replay(this::apply);
         }
+    }
+
+    /**
+     * Reads the state in a folder without changing any file, so that its program may be running.
+     *
+     * @throws java.nio.file.NoSuchFileException if the folder has no state
+     */
+    public static StoredState peek(Path folder) throws IOException {
+        StoredState state = new StoredState(null);
+        // This charset keeps each byte. The last line may be incomplete.
+        try (Stream<String> lines = Files.lines(folder.resolve("journal"), StandardCharsets.ISO_8859_1)) {
+            lines.map(line -> JournalRecord.read(line.getBytes(StandardCharsets.ISO_8859_1)))
+                    .takeWhile(Optional::isPresent)
+                    .forEach(record -> state.apply(record.orElseThrow()));
+        }
+        return state;
+    }
+
+    /**
+     * Removes an entry from the state in a folder. Its program must not be running.
+     *
+     * @return the entry's value as JSON; empty if there was no such entry
+     */
+    public static String remove(Path folder, String name) throws IOException {
+        StateJournal file = new StateJournal(folder);
+        String value = new StoredState(file).entries.getOrDefault(name, "");
+        file.append(JournalRecord.of(deletion(name), Map.of()));
+        file.sync();
+        return value;
+    }
+
+    /** Returns the timers, the earliest first. */
+    public List<StoredTimer> timers() {
+        return List.copyOf(timersByDueTime);
     }
 
     /** Returns a read-only view of the values as JSON. */
@@ -128,10 +165,14 @@ public final class StoredState {
     public synchronized void dropTimer(String name, String id) {
         StoredTimer timer = timers.get(name);
         if (timer != null && timer.id().equals(id)) {
-            Map<String, @Nullable String> deletion = new HashMap<>();
-            deletion.put(name, null);
-            commitQuietly(JournalRecord.of(Map.of(), deletion));
+            commitQuietly(JournalRecord.of(Map.of(), deletion(name)));
         }
+    }
+
+    private static Map<String, @Nullable String> deletion(String name) {
+        Map<String, @Nullable String> changes = new HashMap<>();
+        changes.put(name, null);
+        return changes;
     }
 
     /** Applies a record even if the journal can't be written, and only logs that failure. */

@@ -11,6 +11,7 @@ import io.aion.messaging.state.JournalRecord.StoredOutput;
 import io.aion.messaging.state.JournalRecord.UnsentOutputs;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -57,6 +58,25 @@ class StoredStateTest {
                 .extracting(Kanban::metadata)
                 .containsExactly(Map.of("peak", 240L));
         assertThat(run.state().names()).isEmpty();
+    }
+
+    @Test
+    void peekingChangesNothingAndARemovalKeepsTheRest(@TempDir Path folder) throws IOException {
+        String records = """
+                {"state":{"a":"1","東":"2"},"timers":{"a":"019b76da-cf10-7000-8000-000000000000"},"handled":"k1"}
+                {"unsent":{"id":"k1","outputs":[]}}
+                {"state":{"half""";
+        Path journal = Files.writeString(folder.resolve("journal"), records);
+
+        assertThat(StoredState.peek(folder).entries()).isEqualTo(Map.of("a", "1", "東", "2"));
+        assertThat(journal).usingCharset(StandardCharsets.UTF_8).hasContent(records);
+
+        assertThat(StoredState.remove(folder, "a")).isEqualTo("1");
+        StoredState next = new StoredState(new StateJournal(folder));
+        assertThat(next.entries()).isEqualTo(Map.of("東", "2"));
+        assertThat(next.timers()).extracting(StoredState.StoredTimer::name).containsExactly("a");
+        assertThat(next.wasHandled("k1")).isTrue();
+        assertThat(next.unsent()).hasSize(1);
     }
 
     @Test

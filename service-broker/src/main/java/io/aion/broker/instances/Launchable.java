@@ -32,9 +32,9 @@ public sealed interface Launchable {
         public static final NotYet UNPACKING = new NotYet(
                 "the instance's queue contains batches of machine readings. AION splits them into single kanban, and then starts the instance");
 
-        /** Its files must first follow a rename. A program that shares the database stops meanwhile. */
+        /** Its files must first follow a rename, or its state is edited. A program that uses them stops meanwhile. */
         public static final NotYet MOVING_FILES =
-                new NotYet("the microservice was renamed; AION moves its files once the old instance has stopped");
+                new NotYet("AION moves its files after a rename, or edits its state, once it has stopped");
 
         /** The outputs would not reach the receivers that services.yml names. */
         public static final NotYet NO_ROUTES =

@@ -169,6 +169,12 @@ public final class InstanceReconciler implements AutoCloseable {
         return done;
     }
 
+    /** Stops all instances of a microservice, runs the edit, and lets them start again. The edit must not throw. */
+    public void editWhileStopped(String service, Runnable edit) {
+        stateHandover.serviceByEdit.put(edit, service);
+        wake();
+    }
+
     /** Replaces the list of stuck queues. */
     public void setStuckQueues(List<StuckQueue> reports) {
         Instant now = clock.now();

@@ -17,6 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,6 +26,8 @@ import org.slf4j.LoggerFactory;
  * Moves the files of a renamed microservice to the folders of its new name. {@link RenamedFolder} says which. Programs
  * open these files at startup, so the move happens after all old instances have exited and before a new one starts.
  * Each step is derived from what is on disk, so the move resumes after a crash.
+ *
+ * <p>An operator's edit of a program's state runs at the same point, while the program is stopped.
  */
 public final class StateHandover {
 
@@ -33,6 +36,8 @@ public final class StateHandover {
     private final Path dataFolder;
     /** The moves that have failed. They are not tried again, so that they hold up no instance. */
     private final Set<FileMove> failedMoves = new HashSet<>();
+    /** The edits that wait for their microservice to stop. Any thread may add one. */
+    final Map<Runnable, String> serviceByEdit = new ConcurrentHashMap<>();
 
     /**
      * Creates the hand-over.
@@ -75,7 +80,12 @@ public final class StateHandover {
                 .filter(Run::isAlive)
                 .map(run -> run.id().service())
                 .collect(Collectors.toSet());
-        Set<String> waiting = new HashSet<>();
+        serviceByEdit.forEach((edit, service) -> {
+            if (!running.contains(service) && serviceByEdit.remove(edit, service)) {
+                edit.run();
+            }
+        });
+        Set<String> waiting = new HashSet<>(serviceByEdit.values());
         Map<Microservice, List<RenamedFolder>> foldersByService = new HashMap<>();
         file.servicesByFormerName().forEach((formerName, service) -> {
             // Never change the files of a program that already runs under its new name.
