@@ -283,9 +283,9 @@ class Device:
         """Returns the metadata of the next kanban that meets the condition."""
         return until(lambda: condition(metadata := self.take()["metadata"]) and metadata)
 
-    def await_outage_report(self, words):
-        """Waits for an outage report containing `words` or, if `words` is empty, for the report that ends the outage."""
-        until(lambda: (report := self.take("progress"))["parent"] == "outage" and (words in report["text"] if words else not report["text"]))
+    def await_outage_report(self, words, level="outage"):
+        """Waits for a report of this level containing `words` or, if `words` is empty, for the report that ends the problem."""
+        until(lambda: (report := self.take("progress"))["parent"] == level and (words in report["text"] if words else not report["text"]))
 
     def take_dead(self):
         """Returns the id and reason of the next dead-lettered kanban."""

@@ -59,14 +59,14 @@ class Camera:
         self._backoff = Backoff(self._subject, service.stopping)
         scene = load_and_autosave(service.here.data_path / f".scene-{zlib.crc32(shown(url).encode()):08x}", service.stopping)
         self._frame_check, self._fault_log = FrameCheck(None if settings["plain"] else scene, "every" not in settings), Seldom()
-        self._rate = FrameRate(service.here, time.monotonic())
+        self.rate = FrameRate(service.here, time.monotonic())
         self.source = Source(address, 1000 / settings["every"] if "every" in settings else 0, self._report, self._frame_check)
 
     def outage(self) -> str:
-        """Returns why the camera delivers no frames, only unusable ones, or too few. Empty if it works."""
-        # A connection failure takes precedence over unusable frames, and unusable frames over a low frame rate.
+        """Returns why the camera delivers no frames, or only unusable ones. Empty if it works."""
+        # A connection failure takes precedence over unusable frames.
         if Backoff.current_outage() or not (fault := self._frame_check.fault):
-            return Backoff.current_outage() or self._rate.fault
+            return Backoff.current_outage()
         self._fault_log.warning("%s: %s", self._subject, fault)
         return f"{self._subject}: {fault}"
 
@@ -79,7 +79,7 @@ class Camera:
         while not service.stopping.is_set():
             if not (frame := self.source.take(POLL_INTERVAL_SECONDS)):
                 continue
-            self._rate.count(has_room := window.has_room(), time.monotonic(), window.last_freed_at)
+            self.rate.count(has_room := window.has_room(), time.monotonic(), window.last_freed_at)
             if has_room:
                 # Start the flow first. `track` goes by the flow's time, which must not depend on whether the frame is encoded.
                 kanban = incoming.first_kanban(service.here, self._metadata(frame))
@@ -135,7 +135,7 @@ def main() -> None:
     settings, service = load(__file__, CameraSettings), Service()
     cv2.setNumThreads(1)  # OpenCV's idle threads spin after each call, on cores that the model and other cameras need.
     camera = Camera(service, settings)
-    service.outage = camera.outage
+    service.outage, service.warning = camera.outage, lambda: camera.rate.fault
     with camera.source:
         service.run(camera.shoot, camera.stream if "every" in settings else None)
 

@@ -74,7 +74,7 @@ class Inspection:
         self._write_log, self._list_log = Seldom(), Seldom()
         self._pending_confirmations: dict[tuple[str, ...], datetime] = {}  # when each confirmation was requested, keyed by user, product and picture
         self._last_picture: tuple[bytes, object] = b"", None  # the picture's bytes, and the kanban id and file that identify a retry
-        self._fault = ""
+        self._fault, service.warning = "", self._products.depth_warning
 
     def trouble(self) -> str:
         """Returns why the verdicts can't be trusted, or an empty string."""

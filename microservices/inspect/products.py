@@ -214,6 +214,10 @@ class ProductCache:
         """Returns the warning of one product, or an empty string if none has a warning."""
         return max((product.warning for product in self._cache.copy().values()), default="")
 
+    def depth_warning(self) -> str:
+        """Returns why the bit depth of one product may be wrong, or an empty string."""
+        return max((depth.warning for product in self._cache.copy().values() if (depth := product.depth)), default="")
+
     def _size(self) -> int:
         return sum(product.size_bytes for product in self._cache.values())
 

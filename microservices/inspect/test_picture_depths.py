@@ -98,6 +98,7 @@ def test_configured_depth_ignores_a_bright_pixel_and_reports_one_that_does_not_f
     depth = BitDepth(bits, is_fixed=True)
     assert {second_pixel(dim_frame(glint), depth.fit) for glint in (400, 1030, 400)} == {463 >> (bits - 8)}
     assert ("more than 10 bits" in caplog.text) if bits == 10 else not caplog.text
+    assert not depth.warning  # the last picture fits
 
 
 def test_each_source_keeps_its_greatest_depth_also_after_a_restart(tmp_path, caplog):
@@ -107,8 +108,8 @@ def test_each_source_keeps_its_greatest_depth_also_after_a_restart(tmp_path, cap
     depths = SourceDepths(tmp_path / "depths", 0)
     assert shade("left", 400) == 463 >> 2 and not caplog.text
     assert [shade("left", 1030), shade("left", 400), shade("right", 400)] == [463 >> 4, 463 >> 4, 463 >> 2]
-    assert "more than 10 bits, so all pictures of its source are read darker" in caplog.text
+    assert "all are read with 12 bits" in caplog.text and depths.warning().startswith("left: the pictures differ in depth")
     depths = SourceDepths(tmp_path / "depths", 0)
-    assert shade("left", 400) == 463 >> 4
+    assert shade("left", 400) == 463 >> 4 and "all are read with 12 bits, and may be too dark; set 'bits'" in depths.warning()
     depths = SourceDepths(tmp_path / "depths", 11)
-    assert shade("left", 400) == 463 >> 3
+    assert shade("left", 400) == 463 >> 3 and not depths.warning()

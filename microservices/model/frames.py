@@ -12,6 +12,7 @@ from functools import cached_property
 from typing import Any
 
 import aion
+import numpy as np
 from aion import payloads
 from aion.store import Seldom
 from drawing import Shape, snapshot
@@ -42,8 +43,7 @@ class Examined:
     @cached_property
     def is_blank(self) -> bool:
         """Whether the picture is one uniform shade of grey, as with a covered or overexposed lens."""
-        shades = self.image.reduce(max(min(self.image.size) // 48, 1)).tobytes()
-        return max(shades) - min(shades) <= 8
+        return bool(np.ptp(np.asarray(self.image.reduce(max(min(self.image.size) // 48, 1)))) <= 8)
 
 
 class OutgoingPayloads:
@@ -86,7 +86,8 @@ class OutgoingPayloads:
         If more than MAX_STREAMED such frames are tracked, the oldest is deleted, provided that some but not all of its readers have freed
         it.
         """
-        self._streamed.append(written := self._sent.add(data))
+        if (written := self._sent.add(data)).readers > 1:
+            self._streamed.append(written)
         # `freed_count` is the number of readers that have freed the payload, or FREED_BY_ALL if it is deleted already.
         if len(self._streamed) > MAX_STREAMED and 0 < self._sent.freed_count(oldest := self._streamed.pop(0)) < FREED_BY_ALL:
             self._sent.discard(oldest)

@@ -107,7 +107,11 @@ class Inference:
             return trouble
         if sources := sorted(self._blank_sources):
             return f"{', '.join(sources)}: {BLANK_FAULT}"
-        return self._label_fault or self.runtime.trouble() or self._overload.alert(time.monotonic())
+        return self._label_fault or self.runtime.trouble()
+
+    def warning(self) -> str:
+        """Returns a problem despite which the model gives results, or an empty string."""
+        return self._overload.alert(time.monotonic()) or self._depths.warning()
 
     def handle(self, work: aion.Work) -> None:
         """Sends one output kanban for each input in this kanban."""
@@ -216,11 +220,14 @@ def ask_for_next_frame(work: aion.Work) -> None:
 
     That camera sends a frame only after the id of its last kanban appears in the file `taken`.
     """
-    folder = Path(work.kanban.data_path).resolve()
-    if "camera" in work.kanban.metadata and folder.parent == work.here.data_path.parent.resolve():
+    if "camera" not in work.kanban.metadata or STREAM_FIELD in work.kanban.metadata:  # only the built-in connector sets the latter
+        return
+    if (folder := Path(work.kanban.data_path).resolve()).parent == work.here.data_path.parent.resolve():
         with contextlib.suppress(OSError):
             folder.mkdir(parents=True, exist_ok=True)
-            (folder / "taken").write_text(work.id)
+            # Overwrite in place, because ext4 writes a file to disk at once if it was emptied first.
+            with os.fdopen(os.open(folder / "taken", os.O_WRONLY | os.O_CREAT, 0o666), "wb") as file:
+                file.truncate(file.write(work.id.encode()))
 
 
 def main() -> None:
@@ -240,7 +247,7 @@ def main() -> None:
     log.info("the model runs on %s", inference.runtime.active_provider())
     if trouble := inference.trouble():
         log.warning("%s", trouble)
-    service.outage = inference.trouble
+    service.outage, service.warning = inference.trouble, inference.warning
     service.run(deliver=inference.handle)
 
 

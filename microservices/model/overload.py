@@ -20,11 +20,11 @@ class Overload:
         self._busy_seconds += now - start
         if (seconds := now - self._period_start) >= PERIOD_SECONDS:
             slowest, frames = self._frames.most_common()[-1]
-            # LiveBoard.java makes a warning of a text with " is too slow, so only ".
+            # AION shows only 200 characters, so the name comes last.
             alert = (
-                f"the model is too slow, so only {frames / seconds:.1f} frames a second of {slowest} reach 'track', which needs {MIN_FPS}. "
-                f"A frame takes {1000 * self._busy_seconds / self._frames.total():.0f} ms, and {len(self._frames)} camera(s) share the model. "
-                "Set 'skipStill: yes' in each camera, lower its 'pixels', or choose a smaller stream. With idle cores, raise the model's 'threads'"
+                f"a frame takes {1000 * self._busy_seconds / self._frames.total():.0f} ms, so 'track' gets {frames / seconds:.1f} frames a second "
+                f"instead of {MIN_FPS}. Set 'skipStill: yes' or fewer 'pixels' in the cameras, use smaller streams, or raise 'threads'. "
+                f"The slowest camera is {slowest}"
             )
             self._alert = alert if frames < MIN_FPS * seconds and self._busy_seconds > FULL_LOAD * seconds else ""
             self._period_start, self._busy_seconds, self._frames = now, 0.0, Counter()

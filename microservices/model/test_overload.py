@@ -2,6 +2,7 @@
 
 from itertools import cycle, islice
 
+from aion.work import MAX_PROGRESS_TEXT
 from overload import Overload
 
 
@@ -15,7 +16,8 @@ def after(cameras, frames, interval, cost):
 
 def test_alert_names_the_slowest_camera_the_cost_and_the_fixes():
     alert = after("aabbc", 40, 0.25, 0.24).alert(10)
-    assert "is too slow, so only 0.8 frames a second of c reach 'track'" in alert and "A frame takes 240 ms, and 3 camera(s)" in alert
+    assert "a frame takes 240 ms, so 'track' gets 0.8 frames a second" in alert and alert.endswith("The slowest camera is c")
+    assert len(alert) <= MAX_PROGRESS_TEXT - 15
     assert all(fix in alert for fix in ("skipStill", "pixels", "smaller stream", "threads"))
 
 

@@ -2,14 +2,14 @@
 
 import contextlib
 import json
-import logging
 from pathlib import Path
+
+from aion.store import Seldom
 
 from readymade.incoming import replace_file
 
 COMMON_BITS = 8, 10, 12, 16  # 14 is omitted, because every dim 16-bit picture would be mistaken for it
-
-log = logging.getLogger("readymade")
+HINT = "set 'bits' to the camera's bit depth"
 
 
 class BitDepth:
@@ -17,17 +17,21 @@ class BitDepth:
 
     def __init__(self, bits: int = 0, is_fixed: bool = False) -> None:
         self.bits, self._is_fixed = bits, is_fixed and bits > 0
-        self._warned_bits = 0
+        self._log = Seldom()
+        self.warning = ""
+        """Why the depth may be wrong. For a fixed depth, it concerns the last picture. Otherwise it stays, because only `bits` ends the doubt."""
 
     def fit(self, needed: int) -> int:
         """Returns the depth with which to read a picture whose brightest pixel needs that many bits, at most 16."""
-        # An outage would stop the heartbeat because of one glint, so this is only logged.
-        if self._warned_bits < self.bits < needed:
-            effect = "its brightest pixels are read as white" if self._is_fixed else "all pictures of its source are read darker from now on"
-            log.warning("a picture has more than %d bits, so %s; set 'bits' to the camera's bit depth", self.bits, effect)
-            self._warned_bits = self.bits
-        if not self._is_fixed:
-            self.bits = max(self.bits, next(bits for bits in COMMON_BITS if bits >= needed))
+        if self._is_fixed:
+            self.warning = f"a picture has more than {self.bits} bits, so its brightest pixels are read as white; {HINT}" * (needed > self.bits)
+        else:
+            common = next(bits for bits in COMMON_BITS if bits >= needed)
+            if self.bits not in (0, common):
+                self.warning = f"the pictures differ in depth, so all are read with {max(self.bits, common)} bits, and may be too dark; {HINT}"
+            self.bits = max(self.bits, common)
+        if self.warning:
+            self._log.warning("%s", self.warning)
         return self.bits
 
 
@@ -48,3 +52,7 @@ class SourceDepths:
             with contextlib.suppress(OSError):
                 replace_file(self._file, json.dumps({name: each.bits for name, each in self._depths.items()}).encode())
         return depth.bits
+
+    def warning(self) -> str:
+        """Returns the warning of one source, or an empty string. May be called from any thread."""
+        return next((f"{source}: {depth.warning}" for source, depth in self._depths.copy().items() if depth.warning), "")

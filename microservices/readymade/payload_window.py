@@ -22,6 +22,7 @@ STREAM_KEEP_SECONDS = 300  # the default lifetime of a streamed frame, which new
 MAX_SPARES = 8  # payloads kept for an absent reader; more would be stale when it returns
 FREED_BY_ALL = payloads.MAX_READERS  # a sentinel reader count, which means that all readers have freed the payload
 STUCK_MESSAGE = "the payload '%s' is unreleased after %d s, so %s; check that the next services run and the last one does not forward it"
+_COUNT_FREED_SCRIPT = f"return redis.call('EXISTS', KEYS[1]) == 1 and redis.call('SCARD', KEYS[2]) or {FREED_BY_ALL}"
 
 
 def reader_count(key: str = "default") -> int:
@@ -63,8 +64,7 @@ class SentPayloads(Store):
         if reference.place == "file":
             return len(list(file.parent.glob(f"{reference.key}.*"))) if (file := reference.file(self._here.home)).exists() else FREED_BY_ALL
         try:
-            count = int(self._cache.ask("SCARD", f"{reference.cache_key}:readers"))
-            return count if self._cache.ask("EXISTS", reference.cache_key) else FREED_BY_ALL
+            return int(self._cache.ask("EVAL", _COUNT_FREED_SCRIPT, 2, reference.cache_key, f"{reference.cache_key}:readers"))
         except aion.CacheError:
             return FREED_BY_ALL  # nobody can read it now, and the next payload is written to a file
 

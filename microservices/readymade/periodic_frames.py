@@ -119,7 +119,7 @@ class FrameRate:
                 self._sent < min(self._captured / 2, ENOUGH_FPS * seconds) and now - last_freed_at < 3 * PERIOD_SECONDS and not self._is_reader_busy()
             )
             hint = "'aionctl top' shows where kanban wait. Speed that service up, or raise 'every'"
-            # QueueHealth in status-kanban replaces "a later service" with the reader's name. LiveBoard makes this text a warning.
+            # QueueHealth in status-kanban replaces "a later service" with the reader's name.
             self.fault = f"a later service is too slow, so only {self._sent} of {self._captured} frames were sent; {hint}" if is_slowed else ""
             self._period_start, self._captured, self._sent = now, 0, 0
 

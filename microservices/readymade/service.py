@@ -17,6 +17,7 @@ from collections.abc import Awaitable, Callable, Sequence
 from concurrent.futures import Future
 
 import aion
+from aion.outage import report_outage
 from aion.receiver import Sink
 
 from readymade.batch_sender import BatchSender
@@ -51,6 +52,8 @@ class Service:
         self.heartbeat = Heartbeat()
         self.outage: Callable[[], str] = Backoff.current_outage
         """Returns why the connector is waiting for its remote system. AION displays the text."""
+        self.warning: Callable[[], str] = str
+        """Returns a problem despite which the connector works. Unlike an outage, it does not stop the device's heartbeat."""
         self.outage_log = OutageLog(self.here)
         """Records the outages of the machines, the camera or the broker that the connector reads."""
         self.is_restarting = False
@@ -175,13 +178,13 @@ class Service:
         self.heartbeat.beat()
 
     async def _report_outages(self) -> None:
-        reported = None  # the first report also clears an outage left by the previous run
+        reported = {"warning": ""}  # the first report also clears an outage left by the previous run
         for second in itertools.count():
             await asyncio.sleep(1)
-            reason = self.outage()
-            if reason != reported or (reason and second % OUTAGE_REPEAT_SECONDS == 0):
-                await self._client.report_outage(reason)
-                reported = reason
+            for level, reason in ("outage", self.outage()), ("warning", self.warning()):
+                if reason != reported.get(level) or (reason and second % OUTAGE_REPEAT_SECONDS == 0):
+                    report_outage(self.here, self._client._sender, reason, level)
+                    reported[level] = reason
             await self.outage_log.flush(self._client._sender)
 
     def _run_source(self, source: Callable[[], None]) -> None:

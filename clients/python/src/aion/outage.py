@@ -13,9 +13,9 @@ from aion.work import MAX_PROGRESS_TEXT, Work
 REPEAT_SECONDS = 5
 
 
-def report_outage(environment: Environment, sender: Sender, reason: str) -> None:
-    """Sends one report, unless RabbitMQ is slow or unreachable. An empty reason ends the outage."""
-    Progress(environment, sender).teller(Trail(id=OUTAGE, flow=OUTAGE))(0, reason[:MAX_PROGRESS_TEXT])
+def report_outage(environment: Environment, sender: Sender, reason: str, level: str = OUTAGE) -> None:
+    """Sends one report, unless RabbitMQ is slow or unreachable. An empty reason ends the problem. ``level`` is "outage" or "warning"."""
+    Progress(environment, sender).teller(Trail(id=level, flow=level))(0, reason[:MAX_PROGRESS_TEXT])
 
 
 class OutageReporter:

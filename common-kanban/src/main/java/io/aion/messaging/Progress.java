@@ -18,7 +18,7 @@ import tools.jackson.core.json.JsonFactory;
  * output exchange with {@link io.aion.topology.Names#progressKey}. The report passes through the RabbitMQ stream that
  * logs all kanban, but is not stored in the log's database.
  *
- * @param kanban the ID of the kanban being handled, or {@link #OUTAGE}
+ * @param kanban the ID of the kanban being handled, or {@link #OUTAGE} or {@link #WARNING}
  * @param flow its flow ID
  * @param done the completed fraction, from 0 to 1
  * @param text describes the current activity, in at most {@value #MAX_TEXT} characters
@@ -36,6 +36,9 @@ public record Progress(String kanban, String flow, double done, String text) {
      * a cloud, is unavailable. An empty text ends the outage.
      */
     public static final String OUTAGE = "outage";
+
+    /** Like {@link #OUTAGE}, for a problem despite which the instance works, such as a low frame rate. */
+    public static final String WARNING = "warning";
 
     private static final int MAX_STRING_LENGTH = 255;
     private static final int MAX_FIELDS = 8;

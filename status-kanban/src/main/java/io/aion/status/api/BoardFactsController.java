@@ -57,7 +57,7 @@ public final class BoardFactsController {
         boolean areRuleStatesLoaded = rules.troubles(List.of()).ownTroubles().stream()
                 .noneMatch(trouble -> trouble.cause() == RuleTrouble.Cause.NO_STATE);
         Map<String, String> warnings = new TreeMap<>(coverageWatch.warnings());
-        warnings.putAll(board.slowedCameras());
+        warnings.putAll(board.warnings());
         warnings.putAll(failoverRisks.warnings());
         rules.budgetWarning().ifPresent(text -> warnings.put("rule memory", text));
         if (services.isStalled()) {

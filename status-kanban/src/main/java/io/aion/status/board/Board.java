@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -199,8 +200,12 @@ public final class Board {
         recordManualSend(instance, id, flow);
     }
 
-    /** Records an instance's report of its progress or of an outage of its remote system. */
+    /** Records an instance's report of its progress, of an outage of its remote system, or of a warning. */
     public void recordProgress(ProgressReport report) {
+        if (report.id().equals(Progress.WARNING)) {
+            queueOf(report.instance()).ifPresent(queue -> queue.warning.record(report.text(), report.readAt()));
+            return;
+        }
         if (report.id().equals(Progress.OUTAGE)) {
             queueOf(report.instance()).ifPresent(queue -> queue.recordOutage(report.text(), report.readAt()));
             return;
@@ -261,9 +266,18 @@ public final class Board {
      */
     public List<StuckQueue> stuckQueues(long now) {
         return queues.entrySet().stream()
-                .flatMap(queue ->
-                        queue.getValue().describeIfStuck(queue.getKey(), now, targets.routes(), queues).stream())
+                .flatMap(queue -> queue.getValue().describeIfStuck(queue.getKey(), now).stream())
                 .toList();
+    }
+
+    /** Returns a warning for each microservice that has been reporting one. Such a microservice still works. */
+    public Map<String, String> warnings(long now) {
+        return queues.entrySet().stream()
+                .filter(queue -> queue.getValue().warning.millis(now) >= RepeatedReport.MIN_MILLIS)
+                .collect(Collectors.toMap(
+                        queue -> queue.getKey().service(),
+                        queue -> queue.getValue().describeWarning(queue.getKey(), targets.routes(), queues),
+                        (first, _) -> first));
     }
 
     /** Returns when an instance's oldest unfinished flow began (epoch milliseconds), or {@link Long#MAX_VALUE}. */

@@ -19,13 +19,13 @@ final class QueueHealth {
      * every 5 s.
      */
     static final long COUNT_LAG_MICROS = 15_000_000;
-    /** How long an outage report stays valid. An instance repeats it every 5 s. */
-    private static final long OUTAGE_REPORT_TTL_MICROS = 20_000_000;
-    /** Shorter outages, such as a dropped connection, are not reported. */
-    private static final long MIN_OUTAGE_MILLIS = 10_000;
 
     final HandlerActivity activity = new HandlerActivity();
     final QueuedBatches batches = new QueuedBatches();
+    /** A warning is no sign of activity, so that it can't hide a stuck queue. */
+    final RepeatedReport warning = new RepeatedReport();
+
+    private final RepeatedReport outage = new RepeatedReport();
     private final UnfinishedKanban unfinished = new UnfinishedKanban();
     private QueueGrowth growth = new QueueGrowth();
     private ReportedDepths.ApiCounts lastCount = new ReportedDepths.ApiCounts(0, 0, 0);
@@ -37,9 +37,6 @@ final class QueueHealth {
     private long sentCountAtCheckpoint;
 
     private long checkpointAt;
-    private String outageReason = "";
-    private long outageSince;
-    private long outageReportedAt;
 
     void recordSent(String id, String flow) {
         unfinished.recordSent(id, flow);
@@ -53,11 +50,7 @@ final class QueueHealth {
 
     /** Records why the instance is waiting for its remote system. An empty reason ends the outage. */
     void recordOutage(String reason, long now) {
-        if (!hasOutage(now)) {
-            outageSince = now;
-        }
-        outageReason = reason;
-        outageReportedAt = now;
+        outage.record(reason, now);
         activity.markActive();
     }
 
@@ -92,26 +85,14 @@ final class QueueHealth {
     }
 
     /** Describes the queue if its instance has been idle, or has reported an outage, for too long. */
-    Optional<StuckQueue> describeIfStuck(
-            Instance instance, long now, InstanceRoutes routes, Map<Instance, QueueHealth> queues) {
-        boolean hasOutage = hasOutage(now);
-        long idleMillis = (hasOutage ? now - outageSince : activity.idleMicros()) / 1_000;
-        long limitMillis = hasOutage ? MIN_OUTAGE_MILLIS : activity.idleLimitMicros() / 1_000;
+    Optional<StuckQueue> describeIfStuck(Instance instance, long now) {
+        boolean hasOutage = outage.isActive(now);
+        long idleMillis = hasOutage ? outage.millis(now) : activity.idleMicros() / 1_000;
+        long limitMillis = hasOutage ? RepeatedReport.MIN_MILLIS : activity.idleLimitMicros() / 1_000;
         if (!isCountCurrent(now) || idleMillis < limitMillis) {
             return Optional.empty();
         }
         Optional<UnfinishedKanban.TrackedKanban> oldest = unfinished.oldest(lastCount.waiting());
-        // A camera sends its frames to the next microservices, its readers. When one is too slow, the camera reports an
-        // outage whose reason says "a later service". Find the slow readers, so that their names can replace those
-        // words. A camera with N readers has 2N frames in flight, so a reader with more than N frames in its queue is
-        // slow.
-        var readers = routes.destinations(instance.service(), "", instance.number());
-        String slowReaders = readers.stream()
-                .filter(reader ->
-                        queues.get(new Instance(reader.service(), reader.instanceNumber())) instanceof QueueHealth queue
-                                && queue.lastCount.waiting() > readers.size())
-                .map(reader -> reader.service())
-                .collect(Collectors.joining(" or "));
         return Optional.of(new StuckQueue(
                 instance.service(),
                 instance.number(),
@@ -121,13 +102,22 @@ final class QueueHealth {
                 lastCount.unacknowledged(),
                 oldest.map(UnfinishedKanban.TrackedKanban::id).orElse(""),
                 oldest.map(UnfinishedKanban.TrackedKanban::flow).orElse(""),
-                !hasOutage
-                        ? ""
-                        : slowReaders.isEmpty() ? outageReason : outageReason.replace("a later service", slowReaders)));
+                hasOutage ? outage.text : ""));
     }
 
-    private boolean hasOutage(long now) {
-        return !outageReason.isEmpty() && Math.abs(now - outageReportedAt) <= OUTAGE_REPORT_TTL_MICROS;
+    /** Returns the text of the instance's warning. */
+    String describeWarning(Instance instance, InstanceRoutes routes, Map<Instance, QueueHealth> queues) {
+        // A camera sends its frames to the next microservices, its readers. When one is too slow, the camera's warning
+        // says "a later service". Find the slow readers, so that their names can replace those words. A camera with N
+        // readers has 2N frames in flight, so a reader with more than N frames in its queue is slow.
+        var readers = routes.destinations(instance.service(), "", instance.number());
+        String slowReaders = readers.stream()
+                .filter(reader ->
+                        queues.get(new Instance(reader.service(), reader.instanceNumber())) instanceof QueueHealth queue
+                                && queue.lastCount.waiting() > readers.size())
+                .map(reader -> reader.service())
+                .collect(Collectors.joining(" or "));
+        return slowReaders.isEmpty() ? warning.text : warning.text.replace("a later service", slowReaders);
     }
 
     /**

@@ -24,7 +24,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 
 /**
  * A thread-safe wrapper around the shared {@link Board}, the live status of all instances. It also supplies the current
@@ -62,21 +61,12 @@ public final class LiveBoard {
      * instance has been reporting an outage.
      */
     public synchronized List<StuckQueue> stuckQueues() {
-        return board.stuckQueues(nowMicros()).stream()
-                .filter(queue -> !isSlowedCamera(queue))
-                .toList();
+        return board.stuckQueues(nowMicros());
     }
 
-    /** Returns the reason for each camera that a later service slows down. Such a camera still works. */
-    public synchronized Map<String, String> slowedCameras() {
-        return board.stuckQueues(nowMicros()).stream()
-                .filter(LiveBoard::isSlowedCamera)
-                .collect(Collectors.toMap(StuckQueue::service, StuckQueue::outage, (first, _) -> first));
-    }
-
-    /** An instance can report only outages. The text is that of {@code readymade/periodic_frames.py}. */
-    private static boolean isSlowedCamera(StuckQueue queue) {
-        return queue.outage().contains(" is too slow, so only ");
+    /** Returns the warning that each microservice reports, if any. */
+    public synchronized Map<String, String> warnings() {
+        return board.warnings(nowMicros());
     }
 
     /**

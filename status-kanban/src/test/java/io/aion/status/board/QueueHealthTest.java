@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aion.messaging.Progress;
 import io.aion.topology.Names.Instance;
 import io.aion.topology.StuckQueue;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -140,20 +141,34 @@ class QueueHealthTest extends BoardFixture {
     }
 
     @Test
-    void outageOfABlockedCameraNamesTheReceiverWhoseQueueHasFrames() {
+    void warningOfASlowedCameraNamesTheReceiverWhoseQueueHasFrames() {
         // a is the camera. The board names b only while frames wait in b's queue.
         waiting.put(new Instance("a", 1), 0L);
         for (long frames : new long[] {0, 4}) {
             waiting.put(B, frames);
             for (int report = 0; report < 3; report++) {
                 board.recordProgress(new ProgressReport(
-                        new Instance("a", 1), Progress.OUTAGE, Progress.OUTAGE, 0, "a later service is too slow", now));
+                        new Instance("a", 1), Progress.WARNING, Progress.WARNING, 0, "a later service is too slow", now));
                 advance(5);
             }
-            assertThat(board.stuckQueues(now))
-                    .extracting(StuckQueue::outage)
-                    .containsExactly(frames == 0 ? "a later service is too slow" : "b is too slow");
+            assertThat(board.stuckQueues(now)).isEmpty();
+            assertThat(board.warnings(now))
+                    .isEqualTo(Map.of("a", frames == 0 ? "a later service is too slow" : "b is too slow"));
         }
+    }
+
+    @Test
+    void warningAppearsAfterTenSecondsExpiresAndHidesNoStuckQueue() {
+        waiting.put(B, 4L);
+        for (int report = 0; report < 20; report++) {
+            board.recordProgress(new ProgressReport(B, Progress.WARNING, Progress.WARNING, 0, "too dark", now));
+            advance(5);
+            assertThat(board.warnings(now)).isEqualTo(report == 0 ? Map.of() : Map.of("b", "too dark"));
+        }
+        assertThat(board.stuckQueues(now)).extracting(StuckQueue::outage).containsExactly("");
+
+        advance(20);
+        assertThat(board.warnings(now)).isEmpty();
     }
 
     @Test
