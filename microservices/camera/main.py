@@ -59,7 +59,7 @@ class Camera:
         self._backoff = Backoff(self._subject, service.stopping)
         scene = load_and_autosave(service.here.data_path / f".scene-{zlib.crc32(shown(url).encode()):08x}", service.stopping)
         self._frame_check, self._fault_log = FrameCheck(None if settings["plain"] else scene, "every" not in settings), Seldom()
-        self.rate = FrameRate(service.here, time.monotonic())
+        self._rate = FrameRate(service.here, time.monotonic())
         self.source = Source(address, 1000 / settings["every"] if "every" in settings else 0, self._report, self._frame_check)
 
     def outage(self) -> str:
@@ -70,16 +70,21 @@ class Camera:
         self._fault_log.warning("%s: %s", self._subject, fault)
         return f"{self._subject}: {fault}"
 
+    def warning(self) -> str:
+        """Returns why the camera sends too few frames. Empty during an outage, when the rate is not measured."""
+        return "" if self.outage() else self._rate.fault
+
     def stream(self) -> None:
         """Starts a flow for each frame until the process stops. Skips frames while the next services are busy."""
         service, drop_log = self._service, Seldom()
         # The window limits how many frames the next services (the readers) may have unfinished.
-        window = PayloadWindow(service.here, "frame", FRAMES_PER_READER * reader_count())
+        # With `skipStill`, a model's work comes in bursts, after which it catches up quickly. One more frame bridges such a burst.
+        window = PayloadWindow(service.here, "frame", (FRAMES_PER_READER + self._settings["skipStill"]) * reader_count())
         still_frames = StillFrames(self._jpeg) if self._settings["skipStill"] else None
         while not service.stopping.is_set():
             if not (frame := self.source.take(POLL_INTERVAL_SECONDS)):
                 continue
-            self.rate.count(has_room := window.has_room(), time.monotonic(), window.last_freed_at)
+            self._rate.count(has_room := window.has_room(), time.monotonic(), window.last_freed_at)
             if has_room:
                 # Start the flow first. `track` goes by the flow's time, which must not depend on whether the frame is encoded.
                 kanban = incoming.first_kanban(service.here, self._metadata(frame))
@@ -135,7 +140,7 @@ def main() -> None:
     settings, service = load(__file__, CameraSettings), Service()
     cv2.setNumThreads(1)  # OpenCV's idle threads spin after each call, on cores that the model and other cameras need.
     camera = Camera(service, settings)
-    service.outage, service.warning = camera.outage, lambda: camera.rate.fault
+    service.outage, service.warning = camera.outage, camera.warning
     with camera.source:
         service.run(camera.shoot, camera.stream if "every" in settings else None)
 

@@ -23,8 +23,7 @@ class Overload:
             # AION shows only 200 characters, so the name comes last.
             alert = (
                 f"a frame takes {1000 * self._busy_seconds / self._frames.total():.0f} ms, so 'track' gets {frames / seconds:.1f} frames a second "
-                f"instead of {MIN_FPS}. Set 'skipStill: yes' or fewer 'pixels' in the cameras, use smaller streams, or raise 'threads'. "
-                f"The slowest camera is {slowest}"
+                f"instead of {MIN_FPS}. Use 'skipStill: yes', fewer 'pixels', smaller streams or more 'threads'. The slowest camera is {slowest}"
             )
             self._alert = alert if frames < MIN_FPS * seconds and self._busy_seconds > FULL_LOAD * seconds else ""
             self._period_start, self._busy_seconds, self._frames = now, 0.0, Counter()

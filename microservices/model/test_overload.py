@@ -17,7 +17,7 @@ def after(cameras, frames, interval, cost):
 def test_alert_names_the_slowest_camera_the_cost_and_the_fixes():
     alert = after("aabbc", 40, 0.25, 0.24).alert(10)
     assert "a frame takes 240 ms, so 'track' gets 0.8 frames a second" in alert and alert.endswith("The slowest camera is c")
-    assert len(alert) <= MAX_PROGRESS_TEXT - 15
+    assert len(alert) <= MAX_PROGRESS_TEXT - 30  # leaves room for a longer name
     assert all(fix in alert for fix in ("skipStill", "pixels", "smaller stream", "threads"))
 
 

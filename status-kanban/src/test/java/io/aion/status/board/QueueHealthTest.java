@@ -148,7 +148,12 @@ class QueueHealthTest extends BoardFixture {
             waiting.put(B, frames);
             for (int report = 0; report < 3; report++) {
                 board.recordProgress(new ProgressReport(
-                        new Instance("a", 1), Progress.WARNING, Progress.WARNING, 0, "a later service is too slow", now));
+                        new Instance("a", 1),
+                        Progress.WARNING,
+                        Progress.WARNING,
+                        0,
+                        "a later service is too slow",
+                        now));
                 advance(5);
             }
             assertThat(board.stuckQueues(now)).isEmpty();
