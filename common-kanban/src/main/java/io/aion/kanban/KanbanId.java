@@ -6,9 +6,9 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.time.Clock;
+import java.util.HexFormat;
 import java.util.OptionalLong;
 import java.util.UUID;
-import java.util.regex.Pattern;
 
 /**
  * Generates kanban IDs. The first kanban of a flow gets a UUIDv7 (RFC 9562, section 5.7), which sorts by time. An
@@ -19,7 +19,6 @@ public final class KanbanId {
 
     private static final SecureRandom RANDOM = new SecureRandom();
     private static final int RANDOM_BYTES = 10;
-    private static final Pattern UUID_V7_PATTERN = Pattern.compile("\\p{XDigit}{8}-\\p{XDigit}{4}-7[-\\p{XDigit}]{21}");
 
     private KanbanId() {}
 
@@ -55,9 +54,15 @@ public final class KanbanId {
 
     /** Returns the start time of a flow in epoch milliseconds, or empty if its ID is not a UUIDv7. */
     public static OptionalLong timestampMillis(String flowId) {
-        // The first twelve hex digits, without the hyphen, are the timestamp.
-        return UUID_V7_PATTERN.matcher(flowId).matches()
-                ? OptionalLong.of(Long.parseLong(flowId.substring(0, 8) + flowId.substring(9, 13), 16))
+        // The form is tttttttt-tttt-7..., where t is the timestamp. This runs for every logged kanban, and a regular
+        // expression takes several times as long.
+        boolean isV7 = flowId.length() == 36 && flowId.charAt(8) == '-' && flowId.startsWith("-7", 13);
+        for (int i = 0; isV7 && i < 36; i++) {
+            isV7 = HexFormat.isHexDigit(flowId.charAt(i)) || (flowId.charAt(i) == '-' && (i == 8 || i >= 13));
+        }
+        return isV7
+                ? OptionalLong.of(
+                        HexFormat.fromHexDigitsToLong(flowId, 0, 8) << 16 | HexFormat.fromHexDigits(flowId, 9, 13))
                 : OptionalLong.empty();
     }
 

@@ -185,10 +185,12 @@ public record OriginResolver(RuleSources sources, Set<String> comparedPaths) {
     }
 
     private String joinLevels(Map<String, @Nullable Object> metadata, Predicate<TopicLevel> filter) {
-        return Metadata.truncate(levelsOf(metadata).stream()
-                .filter(filter)
-                .map(TopicLevel::value)
-                .collect(Collectors.joining("/")));
+        List<TopicLevel> levels = levelsOf(metadata);
+        // Most kanban have no levels, and the log asks for the origin of each.
+        return levels.isEmpty()
+                ? ""
+                : Metadata.truncate(
+                        levels.stream().filter(filter).map(TopicLevel::value).collect(Collectors.joining("/")));
     }
 
     private List<TopicLevel> levelsOf(Map<String, @Nullable Object> metadata) {

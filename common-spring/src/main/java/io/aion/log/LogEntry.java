@@ -213,6 +213,15 @@ public final class LogEntry {
         return KanbanId.derive(Names.LOG_STREAM + "@" + offset, exchange, Arrays.hashCode(body()), 0);
     }
 
+    /** Returns the ID of a batch's last kanban without unpacking the batch. For any other entry, returns {@link #id}. */
+    String lastId() {
+        try {
+            return properties != null && Names.isBatchKey(routingKey) ? LogBatch.lastId(properties, messageBody) : id();
+        } catch (BadKanban e) {
+            return id();
+        }
+    }
+
     /**
      * Returns all kanban of a batch, in order. For any other message, or a malformed batch, returns just this entry.
      */

@@ -10,6 +10,6 @@ public record LogPosition(long offset, String id) {
 
     /** Returns the position of an entry. For a batch, the ID is that of its last kanban. */
     public static LogPosition of(LogEntry entry) {
-        return new LogPosition(entry.offset(), entry.unpack().getLast().id());
+        return new LogPosition(entry.offset(), entry.lastId());
     }
 }

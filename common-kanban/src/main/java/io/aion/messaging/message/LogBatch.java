@@ -6,6 +6,7 @@ import io.aion.kanban.BadKanban;
 import io.aion.kanban.Trail;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import tools.jackson.core.JacksonException;
@@ -112,6 +113,23 @@ public final class LogBatch {
             throw new BadKanban("the batch is not valid JSON: " + JsonErrors.describe(e));
         }
         return entries;
+    }
+
+    /**
+     * Returns the ID of a batch's last kanban, without reading the others.
+     *
+     * @throws BadKanban if the last two lines are not a kanban
+     */
+    public static String lastId(AMQP.BasicProperties properties, byte[] body) {
+        // Go back to the end of the kanban before, which is the third line end from the back.
+        int start = body.length;
+        for (int lineEnds = 0; start > 0 && (body[start - 1] != '\n' || ++lineEnds < 3); ) {
+            start--;
+        }
+        return index(properties, Arrays.copyOfRange(body, start, body.length))
+                .get(0)
+                .trail()
+                .id();
     }
 
     /**
