@@ -55,7 +55,7 @@ public final class KanbanId {
     /** Returns the start time of a flow in epoch milliseconds, or empty if its ID is not a UUIDv7. */
     public static OptionalLong timestampMillis(String flowId) {
         // The form is tttttttt-tttt-7..., where t is the timestamp. This runs for every logged kanban, and a regular
-        // expression takes several times as long.
+        // expression is slow with only the C1 compiler.
         boolean isV7 = flowId.length() == 36 && flowId.charAt(8) == '-' && flowId.startsWith("-7", 13);
         for (int i = 0; isV7 && i < 36; i++) {
             isV7 = HexFormat.isHexDigit(flowId.charAt(i)) || (flowId.charAt(i) == '-' && (i == 8 || i >= 13));

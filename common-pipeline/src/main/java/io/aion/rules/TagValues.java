@@ -90,9 +90,8 @@ public final class TagValues {
      * null for any other path, or if the word is missing.
      */
     private static @Nullable Object readBit(Map<String, @Nullable Object> metadata, String path) {
-        // Rule out most paths cheaply before parsing, such as machine.name, which the log looks up in every kanban. A
-        // bit
-        // selector has a separator, and ends with a digit, or with a dot and one hexadecimal digit.
+        // Rule out most paths cheaply before parsing, such as machine.name, which the log looks up in every kanban.
+        // A bit selector has a separator, and ends with a digit, or with a dot and one hexadecimal digit.
         if (path.isEmpty()
                 || !(Character.isDigit(path.charAt(path.length() - 1)) || path.startsWith(".", path.length() - 2))
                 || path.chars().noneMatch(c -> c == ' ' || c == '/' || c == '.')) {
