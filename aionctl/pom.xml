@@ -135,6 +135,7 @@
                     <include>io/aion/messaging/*.class</include>
                     <include>io/aion/messaging/connection/UriText.class</include>
                     <include>io/aion/messaging/message/*.class</include>
+                    <include>io/aion/threads/Threads*.class</include>
                     <include>io/aion/topology/*.class</include>
                   </includes>
                 </filter>
