@@ -1,7 +1,6 @@
 package io.aion.avis.logs.lines;
 
 import java.util.Locale;
-import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -12,33 +11,6 @@ public final class LevelDetector {
     private static final int HEAD_CHARS = 160;
     /** The number of leading words to search. */
     private static final int MAX_WORDS = 8;
-
-    private static final Map<String, LineLevel> LEVELS_BY_WORD = Map.ofEntries(
-            Map.entry("EMERG", LineLevel.ERROR),
-            Map.entry("ALERT", LineLevel.ERROR),
-            Map.entry("PANIC", LineLevel.ERROR),
-            Map.entry("FATAL", LineLevel.ERROR),
-            Map.entry("CRITICAL", LineLevel.ERROR),
-            Map.entry("CRIT", LineLevel.ERROR),
-            Map.entry("SEVERE", LineLevel.ERROR),
-            Map.entry("ERROR", LineLevel.ERROR),
-            Map.entry("ERR", LineLevel.ERROR),
-            Map.entry("WARNING", LineLevel.WARNING),
-            Map.entry("WARN", LineLevel.WARNING),
-            Map.entry("NOTICE", LineLevel.INFO),
-            Map.entry("INFO", LineLevel.INFO),
-            Map.entry("DEBUG", LineLevel.DEBUG),
-            Map.entry("FINE", LineLevel.DEBUG),
-            Map.entry("TRACE", LineLevel.DEBUG),
-            // Abbreviations in the console output of logrus, zerolog and Serilog.
-            Map.entry("PANI", LineLevel.ERROR),
-            Map.entry("FATA", LineLevel.ERROR),
-            Map.entry("FTL", LineLevel.ERROR),
-            Map.entry("ERRO", LineLevel.ERROR),
-            Map.entry("WRN", LineLevel.WARNING),
-            Map.entry("INF", LineLevel.INFO),
-            Map.entry("DEBU", LineLevel.DEBUG),
-            Map.entry("DBG", LineLevel.DEBUG));
 
     /**
      * Matches {@code level=error}, {@code "severity": "WARN"} and the numeric levels of pino and bunyan. Skips
@@ -115,7 +87,22 @@ public final class LevelDetector {
             case "W", "40" -> LineLevel.WARNING;
             case "I", "30" -> LineLevel.INFO;
             case "10", "20" -> LineLevel.DEBUG;
-            default -> LEVELS_BY_WORD.getOrDefault(word.toUpperCase(Locale.ROOT), LineLevel.NONE);
+            default -> fromName(word.toUpperCase(Locale.ROOT));
+        };
+    }
+
+    private static LineLevel fromName(String name) {
+        return switch (name) {
+            case "EMERG", "ALERT", "PANIC", "FATAL", "CRITICAL", "CRIT", "SEVERE", "ERROR", "ERR" -> LineLevel.ERROR;
+            case "WARNING", "WARN" -> LineLevel.WARNING;
+            case "NOTICE", "INFO" -> LineLevel.INFO;
+            case "DEBUG", "FINE", "TRACE" -> LineLevel.DEBUG;
+            // Abbreviations in the console output of logrus, zerolog and Serilog.
+            case "PANI", "FATA", "FTL", "ERRO" -> LineLevel.ERROR;
+            case "WRN" -> LineLevel.WARNING;
+            case "INF" -> LineLevel.INFO;
+            case "DEBU", "DBG" -> LineLevel.DEBUG;
+            default -> LineLevel.NONE;
         };
     }
 
