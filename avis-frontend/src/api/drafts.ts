@@ -1,3 +1,5 @@
+import { tryStorage } from "./storage";
+
 const STORAGE_KEY = "aion.drafts";
 /** The entry of `drafts` that holds the name of the user who wrote them. No page has this name. */
 const OWNER_KEY = "signed in as";
@@ -21,11 +23,7 @@ export function setDraftOwner(name: string) {
 
 /** Saves the drafts in this tab's session storage, so that they survive the next page load. */
 export function persistDrafts() {
-  try {
-    sessionStorage.setItem(STORAGE_KEY, JSON.stringify([...drafts]));
-  } catch {
-    // Storage is disabled or full, so the drafts are lost with this page.
-  }
+  tryStorage(() => sessionStorage.setItem(STORAGE_KEY, JSON.stringify([...drafts])));
 }
 
 /** Reads and removes the drafts that `persistDrafts` saved before this page load. */

@@ -1,5 +1,6 @@
 import { setDraftOwner, persistDrafts } from "./drafts";
 import type * as Api from "./schemas";
+import { tryStorage } from "./storage";
 import type { View } from "./view";
 
 /**
@@ -31,11 +32,7 @@ let currentUser: SessionUser | null = null;
 const listeners = new Set<() => void>();
 
 function storedToken(): string | null {
-  try {
-    return sessionStorage.getItem(TOKEN_KEY);
-  } catch {
-    return null; // without storage, the page is read-only
-  }
+  return tryStorage(() => sessionStorage.getItem(TOKEN_KEY)) ?? null; // without storage, the page is read-only
 }
 
 function setState(next: SignInState, nextUser = currentUser) {
@@ -68,11 +65,7 @@ export function authHeaders(): Record<string, string> {
 export function handleUnauthorized(isModifyingRequest: boolean) {
   if (currentUser && !currentUser.here) return void refreshUser();
   if (!isModifyingRequest) return void refreshUser();
-  try {
-    sessionStorage.removeItem(TOKEN_KEY);
-  } catch {
-    // without storage, there is no token to remove
-  }
+  tryStorage(() => sessionStorage.removeItem(TOKEN_KEY));
   setState("refused");
 }
 
@@ -116,22 +109,17 @@ export async function signOut(): Promise<void> {
 /** Navigates to an OpenID Connect provider. Saves drafts and the URL first, because the provider returns to the start page. */
 export function signInWithProvider(provider: string) {
   persistDrafts();
-  try {
-    sessionStorage.setItem(RETURN_KEY, location.search + location.hash);
-  } catch {
-    // Without storage, the user returns to the start page.
-  }
+  // Without storage, the user returns to the start page.
+  tryStorage(() => sessionStorage.setItem(RETURN_KEY, location.search + location.hash));
   location.assign(`api/openid?provider=${encodeURIComponent(provider)}`);
 }
 
 function restoreUrl() {
-  try {
+  tryStorage(() => {
     const url = sessionStorage.getItem(RETURN_KEY);
     sessionStorage.removeItem(RETURN_KEY);
     if (url && !location.hash) location.assign(url);
-  } catch {
-    // Without storage, stay on the start page.
-  }
+  });
 }
 
 /** Returns the sign-in code in a URL fragment, or null. */

@@ -1,4 +1,5 @@
 import { createContext, useContext } from "react";
+import { tryStorage } from "../api/storage";
 import { en } from "./en";
 import { ja } from "./ja";
 import type { Language, Words } from "./words";
@@ -16,21 +17,13 @@ export function preferredLanguage(userChoice: string | null, browserLanguages: r
 }
 
 export function storedLanguage(): Language {
-  let userChoice: string | null = null;
-  try {
-    userChoice = localStorage.getItem(STORAGE_KEY);
-  } catch {
-    // Local storage is disabled.
-  }
+  const userChoice = tryStorage(() => localStorage.getItem(STORAGE_KEY)) ?? null;
   return preferredLanguage(userChoice, navigator.languages);
 }
 
 export function storeLanguage(language: Language) {
-  try {
-    localStorage.setItem(STORAGE_KEY, language);
-  } catch {
-    // Local storage is disabled, so the choice lasts only until the page is reloaded.
-  }
+  // Without storage, the choice lasts only until the page is reloaded.
+  tryStorage(() => localStorage.setItem(STORAGE_KEY, language));
 }
 
 export const wordsOf = (language: Language) => WORDS_BY_LANGUAGE[language];
