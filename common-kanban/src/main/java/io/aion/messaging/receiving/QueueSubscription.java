@@ -174,11 +174,7 @@ final class QueueSubscription {
         Thread closeThread =
                 Threads.daemonFactory("close-channel-").newThread(() -> BrokerConnection.abortChannel(channel));
         closeThread.start();
-        try {
-            closeThread.join(CLOSE_TIMEOUT_MILLIS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Threads.runUntilInterrupted(() -> closeThread.join(CLOSE_TIMEOUT_MILLIS));
     }
 
     /**

@@ -6,6 +6,7 @@ import io.aion.messaging.ReaderStats;
 import io.aion.messaging.connection.Spool;
 import io.aion.messaging.receiving.QueueSubscription.DeliveryTag;
 import io.aion.threads.Monitors;
+import io.aion.threads.Threads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -314,11 +315,8 @@ final class ReceiveWindow {
      * one.
      */
     synchronized @Nullable QueueSubscription finishClosing(Duration timeout) {
-        try {
-            Monitors.await(this, timeout, () -> unsettled.isEmpty() && unwrittenAcks <= 0);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Threads.runUntilInterrupted(
+                () -> Monitors.await(this, timeout, () -> unsettled.isEmpty() && unwrittenAcks <= 0));
         unsettled.forEach(slot -> slot.body.abandon());
         QueueSubscription lastSubscription = subscription;
         closed = true;

@@ -6,6 +6,7 @@ import io.aion.messaging.connection.Backoff;
 import io.aion.messaging.connection.BrokerConnection;
 import io.aion.messaging.connection.ChannelRecovery;
 import io.aion.messaging.connection.QueueDepths;
+import io.aion.threads.Threads;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
@@ -118,11 +119,7 @@ public final class QueueProber implements ChannelRecovery.ChannelUser, AutoClose
 
     /** Waits up to the given time for the first connection to RabbitMQ. */
     public void awaitChannel(Duration timeout) {
-        try {
-            boolean _ = firstConnection.await(timeout.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Threads.runUntilInterrupted(() -> firstConnection.await(timeout.toMillis(), TimeUnit.MILLISECONDS));
     }
 
     @Override
