@@ -59,9 +59,7 @@ public final class Backpressure {
     }
 
     private boolean isAlarm(String name) {
-        return file.microservice(name)
-                .filter(service -> service.has(Trait.RAISES_ALARMS))
-                .isPresent();
+        return file.hasMicroservice(name, service -> service.has(Trait.RAISES_ALARMS));
     }
 
     /**

@@ -148,6 +148,11 @@ public record ServicesFile(
         return Optional.ofNullable(microservices.get(name));
     }
 
+    /** Returns whether a microservice with the given name exists and meets the condition. */
+    public boolean hasMicroservice(String name, Predicate<Microservice> condition) {
+        return microservice(name).filter(condition).isPresent();
+    }
+
     /**
      * Returns the microservices of this file that a sender lists under the accepted connection keys. The result is not
      * a stream, because recursing inside one would overflow the stack in a long chain.

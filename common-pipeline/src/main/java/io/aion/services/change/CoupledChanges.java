@@ -20,15 +20,12 @@ public record CoupledChanges(Set<String> rules, Set<String> programs) {
 
     /** Compares two files. Only microservices that keep their name and their kind (rule or program) count. */
     public static CoupledChanges between(ServicesFile before, ServicesFile after) {
-        Predicate<String> isRule =
-                name -> after.microservice(name).filter(Microservice::isRule).isPresent();
+        Predicate<String> isRule = name -> after.hasMicroservice(name, Microservice::isRule);
         Set<String> changed = ServicesDiff.between(before, after).stream()
                 .filter(change ->
                         change.subject().equals("microservice") && !change.key().isEmpty())
                 .map(Change::name)
-                .filter(name -> before.microservice(name)
-                        .filter(old -> old.isRule() == isRule.test(name))
-                        .isPresent())
+                .filter(name -> before.hasMicroservice(name, old -> old.isRule() == isRule.test(name)))
                 .collect(Collectors.toSet());
         SenderGraph graph = SenderGraph.of(after, name -> name);
         Set<String> rules = new TreeSet<>();

@@ -193,8 +193,6 @@ public final class RuleChecks implements ServicesCheck {
     private static boolean isSchedule(ServicesDraft draft, Microservice.Next target) {
         return target.device().isEmpty()
                 && draft.file()
-                        .microservice(target.name())
-                        .filter(service -> service.isRule() && service.has(Trait.SOURCE))
-                        .isPresent();
+                        .hasMicroservice(target.name(), service -> service.isRule() && service.has(Trait.SOURCE));
     }
 }

@@ -25,9 +25,8 @@ public final class TroubleCheck implements ServicesCheck {
                             serviceNames,
                             "choose a microservice that has no 'targetNode'. On a master, that microservice also receives the workers' health alerts"));
         } else if (draft.file()
-                .microservice(name)
-                .filter(receiver -> !receiver.hasQueue() || (receiver.isRule() && receiver.has(Trait.SOURCE)))
-                .isPresent()) {
+                .hasMicroservice(
+                        name, receiver -> !receiver.hasQueue() || (receiver.isRule() && receiver.has(Trait.SOURCE)))) {
             faults.error(
                     draft.positionAt("trouble", "to"), prefix + "does not receive kanban", "name another microservice");
         }

@@ -73,11 +73,7 @@ public final class UserPageChecks implements ServicesCheck {
             String prefix = "'" + name + "' is in '" + key + "' of the page '" + page.name() + "'";
             if (!serviceNames.contains(name)) {
                 faults.error(position, prefix + " but not in 'microservices'", Spelling.hint(name, serviceNames, ""));
-            } else if (key.equals("sends")
-                    && draft.file()
-                            .microservice(name)
-                            .filter(service -> !service.hasQueue())
-                            .isPresent()) {
+            } else if (key.equals("sends") && draft.file().hasMicroservice(name, service -> !service.hasQueue())) {
                 faults.error(
                         position,
                         prefix + " but has 'withoutKanban: yes'",

@@ -115,10 +115,7 @@ public final class ServiceController {
     /** Returns whether a read-only disk or a RabbitMQ resource alarm would block the instance's kanban (messages). */
     private boolean isAffectedByAlarm(InstanceView instance) {
         return (instance.state().equals("running") || instance.state().equals("waiting"))
-                && file.current()
-                        .microservice(instance.name())
-                        .filter(Microservice::hasQueue)
-                        .isPresent();
+                && file.current().hasMicroservice(instance.name(), Microservice::hasQueue);
     }
 
     /** Returns one microservice with its instances. */
@@ -177,7 +174,7 @@ public final class ServiceController {
 
     /** Returns whether the microservice is a rule, which runs inside AION and has no process of its own. */
     private boolean isRule(String name) {
-        return file.current().microservice(name).filter(Microservice::isRule).isPresent();
+        return file.current().hasMicroservice(name, Microservice::isRule);
     }
 
     private ProblemException notFound(String name) {
@@ -250,10 +247,7 @@ public final class ServiceController {
 
     private boolean instanceExists(String name, int number) {
         // Check services.yml too, because right after startup the instances are not known yet.
-        return file.current()
-                        .microservice(name)
-                        .filter(microservice -> number <= microservice.scale())
-                        .isPresent()
+        return file.current().hasMicroservice(name, microservice -> number <= microservice.scale())
                 || services().stream()
                         .filter(service -> service.name().equals(name))
                         .flatMap(service -> service.instances().stream())

@@ -85,10 +85,8 @@ record ResolvedServicesFile(ServicesFile file, Map<InstanceNumber, ResolvedLaunc
      */
     Set<String> startableServices(Collection<InstanceStatus> statuses) {
         return statuses.stream()
-                .filter(status -> !status.isUp()
-                        || file.microservice(status.id().service())
-                                .filter(Microservice::multiple)
-                                .isPresent())
+                .filter(status ->
+                        !status.isUp() || file.hasMicroservice(status.id().service(), Microservice::multiple))
                 .map(status -> status.id().service())
                 .collect(Collectors.toSet());
     }

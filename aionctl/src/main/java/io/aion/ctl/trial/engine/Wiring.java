@@ -107,7 +107,7 @@ public final class Wiring {
 
     /** Returns whether the microservice is a rule. */
     public boolean isRule(String name) {
-        return file.microservice(name).filter(Microservice::isRule).isPresent();
+        return file.hasMicroservice(name, Microservice::isRule);
     }
 
     /**
@@ -115,12 +115,12 @@ public final class Wiring {
      * or a model that scores readings. Returns false for a user's copy of a connector that accesses external systems.
      */
     public boolean isProgram(String name) {
-        return file.microservice(name)
-                .filter(service -> !service.isRule()
+        return file.hasMicroservice(
+                name,
+                service -> !service.isRule()
                         && (service.builtInConnector().isEmpty() || isModelOnReadings(service))
                         && !service.has(Trait.REACHES_WORLD)
-                        && service.hasQueue())
-                .isPresent();
+                        && service.hasQueue());
     }
 
     /**
