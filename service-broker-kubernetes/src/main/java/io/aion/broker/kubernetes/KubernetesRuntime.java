@@ -155,9 +155,7 @@ public final class KubernetesRuntime implements InstanceRuntime {
                 .filter(observedRun -> observedRun.run().isAlive())
                 .forEach(observedRun -> instances.add(observedRun.run().id().withoutCopy()));
         cluster.deployments()
-                .forEach(deployment -> Labels.instanceNumberOf(
-                                deployment.getMetadata().getLabels())
-                        .ifPresent(instances::add));
+                .forEach(deployment -> Labels.instanceNumberOf(deployment).ifPresent(instances::add));
         pendingRequests.keySet().forEach(id -> instances.add(id.withoutCopy()));
         return instances;
     }
@@ -185,9 +183,7 @@ public final class KubernetesRuntime implements InstanceRuntime {
                 .keySet()
                 .removeIf(instance -> !launches.containsKey(instance)
                         && cluster.pods().stream()
-                                .noneMatch(pod -> Labels.instanceNumberOf(
-                                                pod.getMetadata().getLabels())
-                                        .equals(Optional.of(instance))));
+                                .noneMatch(pod -> Labels.instanceNumberOf(pod).equals(Optional.of(instance))));
         supportingObjects.setDesired(launches.values());
         requestSender.syncSupportingObjects();
     }

@@ -67,7 +67,7 @@ final class RefusedNodeClients {
                 .retainAll(
                         allPods.stream().map(pod -> pod.getMetadata().getUid()).toList());
         for (Pod pod : allPods) {
-            if (Labels.instanceIdOf(pod.getMetadata().getLabels())
+            if (Labels.instanceIdOf(pod)
                     .filter(id -> id.service().equals(service.name()))
                     .isEmpty()) {
                 continue;

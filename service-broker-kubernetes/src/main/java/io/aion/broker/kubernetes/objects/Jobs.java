@@ -52,13 +52,12 @@ public final class Jobs {
     /** Returns the finished Jobs of an instance. */
     public static List<Job> finished(Collection<Job> jobs, InstanceId id) {
         return jobs.stream()
-                .filter(job ->
-                        Labels.instanceIdOf(job.getMetadata().getLabels()).equals(Optional.of(id)) && isFinished(job))
+                .filter(job -> Labels.instanceIdOf(job).equals(Optional.of(id)) && isFinished(job))
                 .toList();
     }
 
     private static boolean belongsTo(Job job, InstanceNumber instance) {
-        return Labels.instanceNumberOf(job.getMetadata().getLabels()).equals(Optional.of(instance));
+        return Labels.instanceNumberOf(job).equals(Optional.of(instance));
     }
 
     private static int runNumber(Job job, InstanceNumber instance) {

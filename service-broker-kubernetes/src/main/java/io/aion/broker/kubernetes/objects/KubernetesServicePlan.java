@@ -33,7 +33,7 @@ public record KubernetesServicePlan(List<Service> toApply, List<Service> toDelet
             }
         }
         List<Service> toDelete = unmatchedByName.values().stream()
-                .filter(service -> Labels.instanceNumberOf(service.getMetadata().getLabels())
+                .filter(service -> Labels.instanceNumberOf(service)
                         .filter(instance -> !runningInstances.contains(instance))
                         .isPresent())
                 .toList();

@@ -2,6 +2,7 @@ package io.aion.broker.kubernetes.objects;
 
 import io.aion.broker.instances.InstanceId;
 import io.aion.broker.instances.InstanceId.InstanceNumber;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -70,6 +71,12 @@ public final class Labels {
         return labels;
     }
 
+    /** Returns the instance that an object's labels identify, if any. */
+    public static Optional<InstanceId> instanceIdOf(HasMetadata object) {
+        Map<String, String> labels = object.getMetadata().getLabels();
+        return labels == null ? Optional.empty() : instanceIdOf(labels);
+    }
+
     /** Returns the instance that the labels identify, if any. */
     public static Optional<InstanceId> instanceIdOf(Map<String, String> labels) {
         try {
@@ -81,8 +88,12 @@ public final class Labels {
         }
     }
 
-    /** Returns the microservice and instance number that the labels identify, if any. */
-    public static Optional<InstanceNumber> instanceNumberOf(Map<String, String> labels) {
+    /** Returns the microservice and instance number that an object's labels identify, if any. */
+    public static Optional<InstanceNumber> instanceNumberOf(HasMetadata object) {
+        return instanceNumberOf(object.getMetadata().getLabels());
+    }
+
+    private static Optional<InstanceNumber> instanceNumberOf(Map<String, String> labels) {
         String service = labels.get(SERVICE);
         String number = labels.get(INSTANCE_NUMBER);
         if (!AION.equals(labels.get(MANAGED_BY)) || service == null || number == null) {

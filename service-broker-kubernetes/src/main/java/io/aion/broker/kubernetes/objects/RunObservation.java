@@ -45,9 +45,9 @@ public final class RunObservation {
     /** Returns all runs. Objects without AION's labels are ignored. */
     public static List<ObservedRun> of(Collection<Deployment> deployments, Collection<Job> jobs, Collection<Pod> pods) {
         RunObservation observation = new RunObservation(pods);
-        jobs.forEach(job -> instanceIdOf(job).ifPresent(id -> observation.add(observation.fromJob(id, job))));
-        deployments.forEach(deployment ->
-                instanceIdOf(deployment).ifPresent(id -> observation.add(observation.fromDeployment(id, deployment))));
+        jobs.forEach(job -> Labels.instanceIdOf(job).ifPresent(id -> observation.add(observation.fromJob(id, job))));
+        deployments.forEach(deployment -> Labels.instanceIdOf(deployment)
+                .ifPresent(id -> observation.add(observation.fromDeployment(id, deployment))));
         return List.copyOf(observation.runs.values());
     }
 
@@ -69,14 +69,8 @@ public final class RunObservation {
     /** Returns the newest pod of an instance, whether running or terminated. */
     public static Optional<Pod> newestPod(Collection<Pod> pods, InstanceId id) {
         return pods.stream()
-                .filter(pod ->
-                        Labels.instanceIdOf(pod.getMetadata().getLabels()).equals(Optional.of(id)))
+                .filter(pod -> Labels.instanceIdOf(pod).equals(Optional.of(id)))
                 .max(Comparator.comparing(Containers::creationTime));
-    }
-
-    private static Optional<InstanceId> instanceIdOf(HasMetadata object) {
-        Map<String, String> labels = object.getMetadata().getLabels();
-        return labels == null ? Optional.empty() : Labels.instanceIdOf(labels);
     }
 
     private void add(Pod pod) {
@@ -84,7 +78,7 @@ public final class RunObservation {
             if (owner.getKind().equals("Job")) {
                 podsByJobUid.merge(owner.getUid(), pod, RunObservation::newer);
             } else {
-                instanceIdOf(pod).ifPresent(id -> deploymentPods.merge(id, pod, RunObservation::newer));
+                Labels.instanceIdOf(pod).ifPresent(id -> deploymentPods.merge(id, pod, RunObservation::newer));
             }
         }
     }
