@@ -304,4 +304,11 @@ public final class BrokerConnection implements AutoCloseable {
         currentConnection.setAlarm("");
         alarmListeners.forEach(listener -> listener.onBlockedChanged(false));
     }
+
+    /** Opens a channel on a connection, and fails if RabbitMQ's limit for channels is reached. */
+    public static Channel requireChannel(Connection connection) throws IOException {
+        return connection
+                .openChannel()
+                .orElseThrow(() -> new IOException("RabbitMQ allows no more channels on this connection"));
+    }
 }

@@ -23,12 +23,7 @@ final class ZstdChunkStream extends FilterInputStream {
 
     /** Opens a stream, and blocks until a decoder is free. */
     static ZstdChunkStream open(InputStream compressed) throws InterruptedIOException {
-        try {
-            DECODER_PERMITS.acquire();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException();
-        }
+        InterruptibleIo.await(DECODER_PERMITS::acquire);
         return new ZstdChunkStream(compressed);
     }
 

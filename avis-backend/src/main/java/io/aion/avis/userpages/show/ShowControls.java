@@ -97,9 +97,7 @@ final class ShowControls {
         ObjectNode metadata = JsonMapper.shared().createObjectNode();
         String service = switch (control.item()) {
             case ShowItem.Input input -> {
-                var target = pipeline.feed()
-                        .servicesFile()
-                        .microservice(input.field().service());
+                var target = pipeline.microservice(input.field().service());
                 putField(metadata, input.field(), InputRange.of(target, input).parse(typedValue));
                 yield input.field().service();
             }
@@ -179,9 +177,7 @@ final class ShowControls {
     /** Sends a control's kanban, starts tracking its outcome in the background, and returns its flow id. */
     private String sendAndTrack(Control control, String service, ObjectNode metadata, List<String> files, String user)
             throws InterruptedException {
-        String qos = pipeline.feed()
-                .servicesFile()
-                .microservice(service)
+        String qos = pipeline.microservice(service)
                 .flatMap(target -> target.readyMade().filter(kind -> kind.name().equals("mqtt")))
                 .map(mqtt -> mqtt.scalarValues().getOrDefault("qos", "1"))
                 .orElse("");
@@ -202,7 +198,7 @@ final class ShowControls {
 
     /** Sets a field in the metadata. A dotted path creates nested objects. */
     private void putField(ObjectNode metadata, ShowItem.FieldPath field, Object value) {
-        var service = pipeline.feed().servicesFile().microservice(field.service());
+        var service = pipeline.microservice(field.service());
         // A machine's tag name is a single key, even if it contains dots.
         String[] keys = InputRange.writeAddress(service, field.path()).isPresent()
                 ? new String[] {field.path()}

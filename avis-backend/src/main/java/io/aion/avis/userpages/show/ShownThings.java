@@ -96,9 +96,7 @@ public final class ShownThings {
      * Returns whether an alarm rule keeps separate state for each thing, as it does with {@code by} or a limits file.
      */
     private boolean hasStatePerThing(String rule) {
-        return pipeline.feed()
-                .servicesFile()
-                .microservice(rule)
+        return pipeline.microservice(rule)
                 .flatMap(Microservice::readyMade)
                 .filter(alarm ->
                         alarm.settings().containsKey("by") || alarm.settings().containsKey("limits"))
