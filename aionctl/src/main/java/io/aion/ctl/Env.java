@@ -3,6 +3,7 @@ package io.aion.ctl;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.Map;
 
 /**
@@ -30,6 +31,11 @@ public record Env(
     /** Returns an environment variable, or an empty string if it is not set. */
     public String variable(String name) {
         return variables.getOrDefault(name, "");
+    }
+
+    /** Returns the current time of the clock. */
+    public Instant now() {
+        return clock.instant();
     }
 
     /** Prints a message for the user to standard error. */

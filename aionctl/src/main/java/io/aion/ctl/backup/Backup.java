@@ -88,7 +88,7 @@ public final class Backup {
             if (!revisionsBefore.equals(revisions.listNewestFirst())) {
                 throw CommandFailedException.refused("services.yml has changed during the backup; try again later");
             }
-            backup.addJson(BackupFormat.ATTRIBUTES_ENTRY, backup.attributes);
+            backup.addJson(BackupFormat.ATTRIBUTES_ENTRY, new Json.Obj(backup.attributes));
             return backup.omissions;
         }
     }
@@ -128,15 +128,13 @@ public final class Backup {
                                         : "the kanban log and program logs (add --with-log to include them)"));
         addJson(
                 BackupFormat.HEADER_ENTRY,
-                Map.of(
-                        "version",
-                        Json.of(BackupFormat.aionctlVersion()),
-                        "at",
-                        Json.of(now.toString()),
-                        "folders",
-                        parentPermissions(parts.values()),
-                        "parts",
-                        new Json.Arr(partNames.stream().map(Json::of).toList())));
+                Json.NULL
+                        .with("version", BackupFormat.aionctlVersion())
+                        .with("at", now.toString())
+                        .with("folders", parentPermissions(parts.values()))
+                        .with(
+                                "parts",
+                                new Json.Arr(partNames.stream().map(Json::of).toList())));
         if (redisUrl.isPresent()) {
             zip.putNextEntry(new ZipEntry(REDIS_PART + "/appendonly.aof"));
             RedisExport.write(redisUrl.get(), device, zip);
@@ -212,15 +210,9 @@ public final class Backup {
                                 ? SqliteCopy.openSnapshot(path, device.home())
                                 : Files.newInputStream(path));
             }
-            attributes.put(
-                    name,
-                    new Json.Obj(Map.of(
-                            "mode", Json.of(PosixFilePermissions.toString(fileAttributes.permissions())),
-                            "modified",
-                                    Json.of(fileAttributes
-                                            .lastModifiedTime()
-                                            .toInstant()
-                                            .toString()))));
+            String mode = PosixFilePermissions.toString(fileAttributes.permissions());
+            Instant modified = fileAttributes.lastModifiedTime().toInstant();
+            attributes.put(name, Json.NULL.with("mode", mode).with("modified", modified.toString()));
         } catch (NoSuchFileException e) {
             // AION is running, so its temporary files may disappear.
             if (Files.exists(path)) {
@@ -232,18 +224,15 @@ public final class Backup {
     /** Records a link without following it. Reports a target outside AION's folders and {@code /usr} as omitted. */
     private void addLink(String name, Path link) throws IOException {
         Path target = Files.readSymbolicLink(link);
-        attributes.put(name, new Json.Obj(Map.of("link", Json.of(target.toString()))));
+        attributes.put(name, Json.NULL.with("link", target.toString()));
         Path resolved = link.resolveSibling(target).normalize();
         if (Stream.of(device.home(), device.servicesDir(), Path.of("/usr")).noneMatch(resolved::startsWith)) {
             omissions.add(resolved + ", the target of the symbolic link " + link);
         }
     }
 
-    private void addJson(String name, Map<String, Json> fields) throws IOException {
-        addEntry(
-                name,
-                new ByteArrayInputStream(
-                        JsonWriter.compact(new Json.Obj(fields)).getBytes(UTF_8)));
+    private void addJson(String name, Json json) throws IOException {
+        addEntry(name, new ByteArrayInputStream(JsonWriter.compact(json).getBytes(UTF_8)));
     }
 
     private void addEntry(String name, InputStream content) throws IOException {

@@ -70,7 +70,7 @@ public record FleetResponses(List<Json> responses, String failureReason) {
             // REFUSED may mean "not found". Ask all devices, and continue only if the master answers 404.
             FleetResponses fleet =
                     e.exitCode() == ExitCode.REFUSED && !e.isDenied() ? device.queryFleet(api, path) : NONE;
-            if (fleet.isEmpty() || fleet.responses.getFirst().at("status").number(0) != NOT_FOUND) {
+            if (fleet.isEmpty() || fleet.responses.getFirst().number("status") != NOT_FOUND) {
                 throw e;
             }
             List<String> owners =
@@ -91,12 +91,12 @@ public record FleetResponses(List<Json> responses, String failureReason) {
 
     /** Returns the responses with the status 200. */
     public Stream<Json> successful() {
-        return responses.stream().filter(response -> response.at("status").number(0) == OK);
+        return responses.stream().filter(response -> response.number("status") == OK);
     }
 
     /** Returns whether a device gave no usable response, that is, neither 200 nor 404. */
     public static boolean isUnanswered(Json response) {
-        double status = response.at("status").number(0);
+        double status = response.number("status");
         return status != OK && status != NOT_FOUND;
     }
 

@@ -67,19 +67,14 @@ public sealed interface Json {
         return json;
     }
 
-    /** Returns the elements of an array, or an empty list for any other value. */
-    default List<Json> items() {
-        return this instanceof Arr arr ? arr.values() : List.of();
-    }
-
-    /** Returns the {@link #items()} of the value at a path. */
+    /** Returns the elements of the array at a path, or an empty list for any other value. */
     default List<Json> items(String... path) {
-        return at(path).items();
+        return at(path) instanceof Arr arr ? arr.values() : List.of();
     }
 
-    /** Returns the {@link #text()} of each element of an array. */
-    default List<String> texts() {
-        return items().stream().map(Json::text).toList();
+    /** Returns the {@link #text} of each element of the array at a path. */
+    default List<String> texts(String... path) {
+        return items(path).stream().map(Json::text).toList();
     }
 
     /** Returns the fields of an object, or an empty map for any other value. */
@@ -94,9 +89,19 @@ public sealed interface Json {
         return new Obj(fields);
     }
 
-    /** Returns a scalar as plain text, null as an empty string, and an array or object as JSON. */
-    default String text() {
-        return switch (this) {
+    /** Returns a copy of this object with a string field added or replaced. */
+    default Json with(String key, String text) {
+        return with(key, of(text));
+    }
+
+    /** Returns a copy of this object with a number field added or replaced. */
+    default Json with(String key, long number) {
+        return with(key, of(number));
+    }
+
+    /** Returns the value at a path: a scalar as plain text, null as an empty string, and an array or object as JSON. */
+    default String text(String... path) {
+        return switch (at(path)) {
             case Text text -> text.value();
             case Num number -> number.value().toPlainString();
             case Bool bool -> Boolean.toString(bool.value());
@@ -106,9 +111,9 @@ public sealed interface Json {
         };
     }
 
-    /** Returns the {@link #text()} of the value at a path. */
-    default String text(String... path) {
-        return at(path).text();
+    /** Returns the number at a path, or 0 for any other value. */
+    default double number(String... path) {
+        return at(path).number(0);
     }
 
     /** Returns the number, or {@code defaultValue} if this is not a number. */
@@ -116,9 +121,14 @@ public sealed interface Json {
         return this instanceof Num number ? number.value().doubleValue() : defaultValue;
     }
 
-    /** Returns whether this is the boolean true. */
-    default boolean isTrue() {
-        return this instanceof Bool bool && bool.value();
+    /** Returns whether the value at a path is the boolean true. */
+    default boolean isTrue(String... path) {
+        return at(path) instanceof Bool bool && bool.value();
+    }
+
+    /** Returns whether a path leads to a value other than null. */
+    default boolean has(String... path) {
+        return !at(path).isNull();
     }
 
     /** Returns whether this value is null or missing. */

@@ -21,21 +21,17 @@ public final class CycleText {
      * string if there is no cycle.
      */
     public static String onTimePercent(Json cycle) {
-        return cycle.isNull()
-                ? ""
-                : cycle.at("onTime").isNull()
-                        ? "-"
-                        : formatNumber(cycle.at("onTime").number(0)) + "%";
+        return cycle.isNull() ? "" : cycle.at("onTime").isNull() ? "-" : formatNumber(cycle.number("onTime")) + "%";
     }
 
     /** Returns whether more cycles are late than the goal allows. */
     public static boolean isBelowGoal(Json cycle) {
-        return cycle.at("belowGoal").isTrue();
+        return cycle.isTrue("belowGoal");
     }
 
     /** Formats the on-time percentage, the goal and the longest delay on one line. */
     public static String summaryLine(Json cycle) {
-        String length = formatLength(cycle.at("cycleMs").number(0));
+        String length = formatLength(cycle.number("cycleMs"));
         return (cycle.at("onTime").isNull()
                         ? "cycle of " + length + ": "
                         : onTimePercent(cycle) + " on time for " + length + ", ")
@@ -48,8 +44,8 @@ public final class CycleText {
         if (cycle.at("onTime").isNull()) {
             return "not measured yet" + clockNote;
         }
-        return (isBelowGoal(cycle) ? "below its goal of " : "goal ")
-                + formatNumber(cycle.at("goal").number(0)) + "%; longest " + longestDelay(cycle) + clockNote;
+        return (isBelowGoal(cycle) ? "below its goal of " : "goal ") + formatNumber(cycle.number("goal"))
+                + "%; longest " + longestDelay(cycle) + clockNote;
     }
 
     /** Formats all statistics, and adds advice if the goal is missed. */
@@ -61,20 +57,19 @@ public final class CycleText {
         Json delays = cycle.at("delays");
         if (!delays.isNull()) {
             lines.add(cycle.text("late") + " of " + cycle.text("cycles") + " cycles late in the last "
-                    + TimeText.duration(
-                            Duration.ofSeconds((long) cycle.at("seconds").number(0)))
+                    + TimeText.duration(Duration.ofSeconds((long) cycle.number("seconds")))
                     + "; delay p50 " + formatMillis(delays.at("p50Ms")) + ", p99 " + formatMillis(delays.at("p99Ms"))
                     + ", p99.9 " + formatMillis(delays.at("p999Ms")) + "; longest at "
                     + TimeText.timeOfDay(delays.text("longestAt")));
         }
         List<Json> causes = cycle.items("causes");
         causes.forEach(cause -> lines.add("  " + cause.text("late") + " " + causeText(cause.text("cause"), cycle)));
-        if (!causes.isEmpty() && !cycle.at("processSeen").isTrue()) {
+        if (!causes.isEmpty() && !cycle.isTrue("processSeen")) {
             lines.add(
                     "AION can't monitor the microservice's process, so it can't detect garbage collection pauses or a lack of"
                             + " CPU time.");
         }
-        if (!cycle.at("clockJumpedAt").isNull()) {
+        if (cycle.has("clockJumpedAt")) {
             lines.add("A clock jumped at "
                     + TimeText.timeOfDay(cycle.text("clockJumpedAt"))
                     + ". Cycles around that time are not counted.");

@@ -84,7 +84,7 @@ public final class HealthText {
      * report at least every 10 s.
      */
     private static boolean isUnreachable(Json worker) {
-        return worker.text("state").equals("away") || worker.at("ageMs").number(0) > 30_000;
+        return worker.text("state").equals("away") || worker.number("ageMs") > 30_000;
     }
 
     private static String formatDuration(Json millis) {

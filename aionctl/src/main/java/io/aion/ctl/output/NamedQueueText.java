@@ -45,8 +45,8 @@ public final class NamedQueueText {
     /** Returns the queues that a microservice writes to or reads from. */
     public static List<Json> filter(Json queues, String service) {
         return filter(queues).stream()
-                .filter(queue -> queue.at("writers").texts().contains(service)
-                        || queue.at("readers").texts().contains(service))
+                .filter(queue -> queue.texts("writers").contains(service)
+                        || queue.texts("readers").contains(service))
                 .toList();
     }
 

@@ -13,7 +13,7 @@ public final class UnreportedText {
      * list.
      */
     public static List<String> lines(Json row) {
-        return row.at("unreported").number(0) == 0
+        return row.number("unreported") == 0
                 ? List.of()
                 : List.of(
                         "received " + row.text("unreported")

@@ -91,12 +91,12 @@ public final class BoardView {
                 + "  waiting " + orDash(totals.at("waiting"))
                 + "  dead " + orDash(totals.at("dead"))
                 + "  unrouted " + orDash(totals.at("unrouted"))
-                + (totals.at("hopsAreStarts").isTrue() ? "  wait for start p50 " : "  hop p50 ")
+                + (totals.isTrue("hopsAreStarts") ? "  wait for start p50 " : "  hop p50 ")
                 + TimeText.millis(totals.at("hopP50Ms").number(Double.NaN))
                 + " ms  p99 " + TimeText.millis(totals.at("hopP99Ms").number(Double.NaN)) + " ms"
-                + (totals.at("reordered").number(0) > 0 ? "  reordered " + totals.text("reordered") : "")
-                + (totals.at("repeated").number(0) > 0 ? "  repeated " + totals.text("repeated") : "")
-                + (totals.at("unlogged").number(0) > 0 ? "  unlogged " + totals.text("unlogged") : "");
+                + (totals.number("reordered") > 0 ? "  reordered " + totals.text("reordered") : "")
+                + (totals.number("repeated") > 0 ? "  repeated " + totals.text("repeated") : "")
+                + (totals.number("unlogged") > 0 ? "  unlogged " + totals.text("unlogged") : "");
     }
 
     /**
@@ -122,11 +122,8 @@ public final class BoardView {
         footer.addAll(queueLines(size.width(), maxFooterLines - footer.size()));
         List<String> lines = new ArrayList<>();
         Json totals = board.at("totals");
-        boolean hasFailedKanban = !totals.at("lossUnknownSince").isNull()
-                || totals.at("lost").number(0)
-                                + totals.at("dead").number(0)
-                                + totals.at("unrouted").number(0)
-                        > 0;
+        boolean hasFailedKanban = totals.has("lossUnknownSince")
+                || totals.number("lost") + totals.number("dead") + totals.number("unrouted") > 0;
         // The totals are red if kanban may be lost or have failed, yellow for other problems, and otherwise green.
         lines.add(colourize(
                 Table.truncate(totalsLine(board), size.width()),
@@ -147,8 +144,7 @@ public final class BoardView {
     /** Formats the named queues. If they do not all fit, shows those with the most messages. */
     private List<String> queueLines(int width, int maxLines) {
         List<String> lines = new ArrayList<>();
-        Comparator<Json> mostMessagesFirst =
-                Comparator.comparingDouble(queue -> -queue.at("messages").number(0));
+        Comparator<Json> mostMessagesFirst = Comparator.comparingDouble(queue -> -queue.number("messages"));
         List<Json> shownQueues = queues.size() <= maxLines
                 ? queues
                 : queues.stream()
@@ -176,7 +172,7 @@ public final class BoardView {
                 // Parentheses mark kanban that the instance consumed but did not report as handled.
                 .column(
                         "IN>",
-                        row -> row.at("unreported").number(0) > 0 ? "(" + row.text("unreported") + ")" : row.text("in"))
+                        row -> row.number("unreported") > 0 ? "(" + row.text("unreported") + ")" : row.text("in"))
                 .column("OUT>", "out")
                 .column("IN/S>", row -> formatRate(row.at("inRate")))
                 .column("OUT/S>", row -> formatRate(row.at("outRate")))
@@ -187,8 +183,7 @@ public final class BoardView {
                         "AGE>",
                         row -> row.at("ageMs").isNull()
                                 ? "-"
-                                : TimeText.duration(
-                                        Duration.ofMillis((long) row.at("ageMs").number(0))))
+                                : TimeText.duration(Duration.ofMillis((long) row.number("ageMs"))))
                 .keepColumnsIf(width >= WIDE_TERMINAL_WIDTH, "IN>", "IN/S>")
                 .keepColumnsIf(width >= MEDIUM_TERMINAL_WIDTH, "STATE", "P50 MS>", "AGE>");
     }
@@ -207,7 +202,7 @@ public final class BoardView {
                 .map(entry -> entry.getKey() + " " + entry.getValue().text("state") + ": "
                         + entry.getValue().text("reason"));
         Stream<String> backlogLines = board.items("services").stream()
-                .filter(row -> !row.at("growingSince").isNull() && !isFailing(instanceOf(row)))
+                .filter(row -> row.has("growingSince") && !isFailing(instanceOf(row)))
                 .map(row -> row.text("service") + "-" + row.text("number") + " " + backlogWarning(row));
         return Stream.concat(
                         failureLines.map(text -> colourize(Table.truncate(Table.printable(text), width), RED)),
@@ -242,8 +237,8 @@ public final class BoardView {
     private static boolean isFailing(Json instance) {
         String state = instance.text("state");
         return FAILED_STATES.contains(state)
-                || instance.at("failures").number(0) > 1
-                || !instance.at("stuck").isNull()
+                || instance.number("failures") > 1
+                || instance.has("stuck")
                 || (state.equals("draining") && instance.at("since").isNull());
     }
 
@@ -252,7 +247,7 @@ public final class BoardView {
         if (isFailing(instanceOf(row))) {
             return RED;
         }
-        if (state.equals("draining") || !row.at("growingSince").isNull()) {
+        if (state.equals("draining") || row.has("growingSince")) {
             return YELLOW;
         }
         return state.equals("waiting") || state.equals("stopped") ? DIM : "";

@@ -57,25 +57,25 @@ public final class StartingInstances {
                 .flatMap(service -> service.items("instances").stream())
                 .filter(instance -> switch (instance.text("state")) {
                     case "failed" -> true;
-                    case "running" -> instance.at("failures").number(0) > 1; // a single failure is not a crash loop
-                    default -> instance.at("failures").number(0) > 0;
+                    case "running" -> instance.number("failures") > 1; // a single failure is not a crash loop
+                    default -> instance.number("failures") > 0;
                 })
                 .filter(instance -> board.items("services").stream()
                         .noneMatch(row -> row.at("service").equals(instance.at("name"))
                                 && row.at("number").equals(instance.at("number"))
-                                && row.at("in").number(0) + row.at("out").number(0) > 0))
+                                && row.number("in") + row.number("out") > 0))
                 .map(instance -> Table.printable(instance.text("name") + "-" + instance.text("number")
                         + " could not start: " + instance.text("reason")))
                 .toList();
     }
 
     private static boolean isStillStarting(Json board, String service, String number) {
-        return board.at("totals").at("kanban").number(0) == 0
+        return board.at("totals").number("kanban") == 0
                 || board.items("services").stream()
                         .anyMatch(row -> row.text("service").equals(service)
                                 && row.text("number").equals(number)
-                                && row.at("waiting").number(0) > 0
-                                && row.at("in").number(0) + row.at("out").number(0) == 0);
+                                && row.number("waiting") > 0
+                                && row.number("in") + row.number("out") == 0);
     }
 
     /**

@@ -26,7 +26,7 @@ public final class GetAlarmsCommand extends DeviceShowCommand {
      * alarm is one that an operator has suppressed for a time.
      */
     private static final Comparator<Json> URGENT_FIRST = comparingField("state", "raised", "cleared", "shelved")
-            .thenComparing(alarm -> !alarm.at("seen").isNull())
+            .thenComparing(alarm -> alarm.has("seen"))
             .thenComparing(comparingField("priority", "high", "normal", "low"))
             .thenComparing(alarm -> alarm.text("since"));
 
@@ -64,9 +64,7 @@ public final class GetAlarmsCommand extends DeviceShowCommand {
                                 .orElse("-"))
                 .column("STATE", "state")
                 .column("PRIORITY", "priority")
-                .column(
-                        "AGE",
-                        alarm -> TimeText.age(alarm.text("since"), env().clock().instant()))
+                .column("AGE", alarm -> TimeText.age(alarm.text("since"), env().now()))
                 .column("SEEN", alarm -> acknowledgedBy(alarm.at("seen")))
                 .column("TEXT", alarm -> alarm.text("text") + shelvingNote(alarm.at("shelved")));
         List<String> lines = new ArrayList<>(
@@ -81,8 +79,8 @@ public final class GetAlarmsCommand extends DeviceShowCommand {
                 "%s %s: %,.0f of %,.0f limits are checked",
                 rule.text("device"),
                 rule.text("service"),
-                rule.at("checked").number(0),
-                rule.at("limits").number(0));
+                rule.number("checked"),
+                rule.number("limits"));
         List<String> lines = new ArrayList<>(List.of("", Table.printable(headline.strip())));
         Table table = new Table(rule.items("blind"))
                 .column("MACHINE", "machine")
@@ -95,9 +93,7 @@ public final class GetAlarmsCommand extends DeviceShowCommand {
 
     /** Adds the default state and priority. Older workers list only raised alarms, and omit these fields. */
     private static Json withDefaults(Json alarm) {
-        return alarm.at("state").isNull()
-                ? alarm.with("state", Json.of("raised")).with("priority", Json.of("normal"))
-                : alarm;
+        return alarm.at("state").isNull() ? alarm.with("state", "raised").with("priority", "normal") : alarm;
     }
 
     /** Returns who acknowledged the alarm, "yes" if the user is unknown, or "no" if nobody did. */

@@ -5,7 +5,6 @@ import io.aion.ctl.api.AionApi;
 import io.aion.ctl.command.AionCommand;
 import io.aion.ctl.command.DeviceOption;
 import io.aion.ctl.json.Json;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -42,8 +41,7 @@ public abstract class RuleActionCommand extends AionCommand {
     protected ExitCode run(AionApi api) {
         String action = spec.name();
         // "service" is the rule's name. "value" selects one of the items that the rule monitors, such as a machine.
-        Json request = new Json.Obj(Map.of("service", Json.of(rule)))
-                .with("value", value == null ? Json.NULL : Json.of(value));
+        Json request = Json.NULL.with("service", rule).with("value", value == null ? Json.NULL : Json.of(value));
         deviceOption.targetApi(api).send("POST", "/api/board/alarms/" + action, withActionFields(request));
         env().println("sent to " + rule + ": " + action + (value == null ? "" : " " + value));
         return ExitCode.OK;
@@ -76,7 +74,7 @@ public abstract class RuleActionCommand extends AionCommand {
 
         @Override
         Json withActionFields(Json request) {
-            return request.with("duration", Json.of(duration)).with("reason", Json.of(reason));
+            return request.with("duration", duration).with("reason", reason);
         }
     }
 

@@ -52,7 +52,7 @@ public final class BackupCommand extends LocalCommand {
             throw CommandFailedException.usage("--keep must be at least 1, not " + keepCount);
         }
         BackupSource source = new BackupSource(env(), withLog);
-        Instant now = env().clock().instant().truncatedTo(ChronoUnit.SECONDS);
+        Instant now = env().now().truncatedTo(ChronoUnit.SECONDS);
         try {
             if (destination.toString().equals("-")) {
                 writeToStdout(source, now);

@@ -104,7 +104,7 @@ record LocalHome(Path root) {
 
     /** Appends an entry for a restore to the current month's audit log. */
     void auditRestore(Env env, Path backup) throws IOException {
-        Instant now = env.clock().instant();
+        Instant now = env.now();
         Json entry = new Json.Obj(Map.of(
                 "at", Json.of(now.toString()),
                 "action", Json.of("restore"),

@@ -84,7 +84,7 @@ public final class RestoreCommand extends LocalCommand {
     private void apply(Restore restore, DeviceFolders folders) {
         String message = "This device was restored from its backup of " + restore.createdAt() + ".";
         try {
-            restore.apply(env().clock().instant()).forEach(replacedPath -> env().printErr("kept: " + replacedPath));
+            restore.apply(env().now()).forEach(replacedPath -> env().printErr("kept: " + replacedPath));
             LocalHome home = new LocalHome(folders.home());
             home.writeNotice("restored", message);
             home.auditRestore(env(), file);

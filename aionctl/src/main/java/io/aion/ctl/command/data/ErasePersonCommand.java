@@ -21,6 +21,6 @@ public final class ErasePersonCommand extends AbstractEraseCommand {
 
     @Override
     Json selection() {
-        return Json.NULL.with("person", Json.of(id.equals("-") ? StandardInput.readLine(env()) : id));
+        return Json.NULL.with("person", id.equals("-") ? StandardInput.readLine(env()) : id);
     }
 }

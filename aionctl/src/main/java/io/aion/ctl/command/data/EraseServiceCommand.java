@@ -32,8 +32,8 @@ public final class EraseServiceCommand extends AbstractEraseCommand {
     @Override
     Json selection() {
         return Json.NULL
-                .with("service", Json.of(CommandAliases.serviceName(service)))
-                .with("from", Json.of(from))
-                .with("to", Json.of(to));
+                .with("service", CommandAliases.serviceName(service))
+                .with("from", from)
+                .with("to", to);
     }
 }

@@ -14,7 +14,7 @@ final class ErasureSummary {
     /** Lists the counts that are not zero. */
     static String format(Json counts) {
         Map<String, String> labels = new LinkedHashMap<>();
-        labels.put("files", "files (" + Sizes.format(counts.at("bytes").number(0)) + ")");
+        labels.put("files", "files (" + Sizes.format(counts.number("bytes")) + ")");
         labels.put("kanban", "log entries");
         // Parked kanban are those in the dead-letter and unrouted queues.
         labels.put("parked", "dead or unrouted kanban");

@@ -74,10 +74,7 @@ public final class GetAuditCommand extends DeviceShowCommand {
     }
 
     private String timeParameter(String name, @Nullable String value) {
-        return value == null
-                ? ""
-                : "&" + name + "="
-                        + TimeArguments.parse("--" + name, value, env().clock().instant());
+        return value == null ? "" : "&" + name + "=" + TimeArguments.parse("--" + name, value, env().now());
     }
 
     /** Quotes a CSV cell. A leading apostrophe keeps spreadsheets from evaluating the cell as a formula. */

@@ -29,19 +29,18 @@ public final class GetErasuresCommand extends ShowCommand {
         List<Json> rows = new ArrayList<>(response.items("erasures"));
         // "terms" lists the retention periods that services.yml sets. AION continuously erases the data that is older.
         for (Json retention : response.items("terms")) {
-            String period = TimeText.duration(
-                    Duration.ofSeconds((long) retention.at("keepSeconds").number(0)));
+            String period = TimeText.duration(Duration.ofSeconds((long) retention.number("keepSeconds")));
             rows.add(retention
-                    .with("asked", Json.of("services.yml"))
-                    .with("what", Json.of("service " + retention.text("service") + " after " + period))
-                    .with("done", Json.of("goes on")));
+                    .with("asked", "services.yml")
+                    .with("what", "service " + retention.text("service") + " after " + period)
+                    .with("done", "goes on"));
         }
         return new Table(rows)
                 .column("ASKED", "asked")
                 .column("WHAT", "what")
                 .column("DONE", row -> row.at("done").isNull() ? "no" : row.text("done"))
                 .column("GONE", row -> ErasureSummary.format(row.at("gone")))
-                .column("NOT YET", row -> String.join("; ", row.at("waits").texts()))
+                .column("NOT YET", row -> String.join("; ", row.texts("waits")))
                 .linesOr("none", width);
     }
 }

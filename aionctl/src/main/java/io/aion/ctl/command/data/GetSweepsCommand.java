@@ -24,7 +24,7 @@ public final class GetSweepsCommand extends ShowCommand {
                 .column("AT", "at")
                 .column("CAUSE", "cause")
                 .column("FILES>", "files")
-                .column("SIZE>", sweep -> Sizes.format(sweep.at("bytes").number(0)))
+                .column("SIZE>", sweep -> Sizes.format(sweep.number("bytes")))
                 .column("TOOK>", sweep -> sweep.text("millis") + " ms")
                 .column("FAILED>", "failed")
                 .linesOr("none", width);

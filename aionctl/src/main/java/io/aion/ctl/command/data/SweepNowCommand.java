@@ -26,10 +26,10 @@ public final class SweepNowCommand extends AionCommand {
                 env(),
                 sweep,
                 width -> List.of("deleted " + sweep.text("files") + " files with "
-                        + Sizes.format(sweep.at("bytes").number(0)) + " in "
+                        + Sizes.format(sweep.number("bytes")) + " in "
                         + sweep.text("millis") + " ms"));
         // "troubles" has the messages of the first few failures.
         sweep.items("troubles").forEach(trouble -> env().printErr(trouble.text()));
-        return sweep.at("failed").number(0) > 0 ? ExitCode.REFUSED : ExitCode.OK;
+        return sweep.number("failed") > 0 ? ExitCode.REFUSED : ExitCode.OK;
     }
 }

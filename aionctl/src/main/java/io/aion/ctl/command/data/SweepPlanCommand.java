@@ -28,17 +28,17 @@ public final class SweepPlanCommand extends ShowCommand {
         List<String> lines = new ArrayList<>();
         for (Json disk : response.items("disks")) {
             lines.add("disk of "
-                    + String.join(", ", disk.at("folders").texts()) + ": "
+                    + String.join(", ", disk.texts("folders")) + ": "
                     + disk.text("usedPercent") + " % used, "
                     + disk.text("usedInodesPercent")
-                    + " % of its inodes, " + Sizes.format(disk.at("freeBytes").number(0)) + " free");
+                    + " % of its inodes, " + Sizes.format(disk.number("freeBytes")) + " free");
         }
         // In a header, ">" right-aligns the column.
         // "goes" is true if a sweep would delete the files of the group.
         Table table = new Table(response.items("files"))
-                .column("", fileGroup -> fileGroup.at("goes").isTrue() ? "go" : "stay")
+                .column("", fileGroup -> fileGroup.isTrue("goes") ? "go" : "stay")
                 .column("FILES>", "files")
-                .column("SIZE>", fileGroup -> Sizes.format(fileGroup.at("bytes").number(0)))
+                .column("SIZE>", fileGroup -> Sizes.format(fileGroup.number("bytes")))
                 .column("RULE", "rule")
                 .column("WHY", "reason")
                 .column("SUCH AS", "example");
@@ -49,7 +49,7 @@ public final class SweepPlanCommand extends ShowCommand {
     @Override
     public String note(Json response) {
         // "faults" has the errors and warnings of data-sweeper.yml. "troubles" names the folders that can't be swept.
-        return Stream.of(response.at("faults").texts(), response.at("troubles").texts(), List.of(response.text("note")))
+        return Stream.of(response.texts("faults"), response.texts("troubles"), List.of(response.text("note")))
                 .flatMap(List::stream)
                 .filter(text -> !text.isEmpty())
                 .collect(Collectors.joining("\n"));

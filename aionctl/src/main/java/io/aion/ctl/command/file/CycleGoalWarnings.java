@@ -69,10 +69,10 @@ final class CycleGoalWarnings {
      */
     private static Optional<String> warning(Cycle cycle, boolean isSource, List<Json> bestResults) {
         Optional<Json> best = bestResults.stream()
-                .filter(result -> result.at("source").isTrue() == isSource)
-                .filter(result -> result.at("cycleMs").number(0) <= cycle.micros() / 1_000.0)
-                .max(Comparator.comparingDouble(result -> result.at("onTime").number(0)));
-        if (best.isPresent() && best.get().at("onTime").number(0) >= cycle.goal()) {
+                .filter(result -> result.isTrue("source") == isSource)
+                .filter(result -> result.number("cycleMs") <= cycle.micros() / 1_000.0)
+                .max(Comparator.comparingDouble(result -> result.number("onTime")));
+        if (best.isPresent() && best.get().number("onTime") >= cycle.goal()) {
             return Optional.empty();
         }
         String role = isSource ? "source microservice" : "receiving microservice";
@@ -81,7 +81,7 @@ final class CycleGoalWarnings {
                 + ", which this device has not achieved before ("
                 + best.map(result -> "the best result of a " + role + " was " + CycleText.onTimePercent(result)
                                 + " with a cycle of "
-                                + CycleText.formatLength(result.at("cycleMs").number(0)))
+                                + CycleText.formatLength(result.number("cycleMs")))
                         .orElse("AION has not yet measured a " + role + " with a cycle this short")
                 + ")");
     }

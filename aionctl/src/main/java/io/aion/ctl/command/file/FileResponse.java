@@ -21,13 +21,13 @@ public record FileResponse(Json body, String fileName) {
     private static final int MAX_NAMES_SHOWN = 10;
 
     boolean stopsAllServices() {
-        return body.at("endsEverything").isTrue();
+        return body.isTrue("endsEverything");
     }
 
     /** Returns the names of the workers on which the change stops every microservice, if there are any. */
     Optional<String> fullyStoppedWorkers() {
         List<String> names = body.items("workers").stream()
-                .filter(worker -> worker.at("endsEverything").isTrue())
+                .filter(worker -> worker.isTrue("endsEverything"))
                 .map(worker -> worker.text("name"))
                 .toList();
         return names.isEmpty() ? Optional.empty() : Optional.of(joinNames(names));
@@ -92,10 +92,7 @@ public record FileResponse(Json body, String fileName) {
 
     /** Returns the addresses of the pages and ports that the file defines. */
     List<String> addresses() {
-        return body.items("addresses").stream()
-                .map(Json::text)
-                .map(Table::printable)
-                .toList();
+        return body.texts("addresses").stream().map(Table::printable).toList();
     }
 
     public boolean hasErrors() {
@@ -109,7 +106,7 @@ public record FileResponse(Json body, String fileName) {
 
     /** Returns whether the file's text changes, even if only in a comment. */
     boolean hasTextChanged() {
-        return body.at("changed").isTrue();
+        return body.isTrue("changed");
     }
 
     /** Prints errors and warnings to standard error, as {@code file:line:column: message} with the local file name. */

@@ -72,8 +72,7 @@ record FileUpload(Path folder, String manifestId, List<ProgramFile> missingFiles
             return Optional.empty();
         }
         // Whatever the server asks for, upload a path only if each of its segments occurs in the user's services.yml.
-        List<String> paths = references.items("paths").stream()
-                .map(Json::text)
+        List<String> paths = references.texts("paths").stream()
                 .flatMap(NamedFiles::normalize)
                 .filter(path -> Arrays.stream(path.split("/")).allMatch(yamlText::contains))
                 .toList();

@@ -42,7 +42,7 @@ final class DeadSelection {
         var response = api.getResponse("/api/dead/by/service" + query());
         Map<String, Json> fields =
                 response.status() == 200 ? api.parseJson(response).fields() : Map.of();
-        fields.forEach((name, json) -> counts.put(name, (long) json.at("count").number(0)));
+        fields.forEach((name, json) -> counts.put(name, (long) json.number("count")));
         counts.keySet().removeIf(name -> service != null && !name.equals(service));
         return counts;
     }

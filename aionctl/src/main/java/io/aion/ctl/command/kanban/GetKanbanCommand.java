@@ -108,7 +108,7 @@ public final class GetKanbanCommand extends DeviceShowCommand {
     private void saveRecording(AionApi api, Path file) {
         // Omit the time range, because the reader takes it as separate arguments.
         Map<String, String> query = filterParameters(null, null);
-        Instant now = env().clock().instant();
+        Instant now = env().now();
         LogRangeReader reader = new LogRangeReader(
                 deviceOption.targetApi(api),
                 query.isEmpty() ? "" : "&" + queryString(query),
@@ -157,9 +157,8 @@ public final class GetKanbanCommand extends DeviceShowCommand {
     @Override
     public String note(Json response) {
         String oldest = response.text("oldest");
-        String retentionNote = oldest.isEmpty()
-                ? ""
-                : "the log reaches back " + TimeText.age(oldest, env().clock().instant()) + ", to " + oldest;
+        String retentionNote =
+                oldest.isEmpty() ? "" : "the log reaches back " + TimeText.age(oldest, env().now()) + ", to " + oldest;
         return Stream.of(olderMatchesNote(response), retentionNote)
                 .filter(line -> !line.isEmpty())
                 .collect(Collectors.joining("\n"));
@@ -178,9 +177,7 @@ public final class GetKanbanCommand extends DeviceShowCommand {
         // In a header, ">" right-aligns the column, and "!" prevents truncation. NO is the instance number, and KEY is
         // the connection key.
         return new Table(response.items("kanban"))
-                .column(
-                        "AGE>",
-                        kanban -> TimeText.age(sentTime(kanban), env().clock().instant()))
+                .column("AGE>", kanban -> TimeText.age(sentTime(kanban), env().now()))
                 .column("SENT", GetKanbanCommand::sentTime)
                 .column("SERVICE", "service")
                 .column("NO>", "number")

@@ -59,7 +59,7 @@ public final class SendCommand extends AionCommand {
                     "fileList", new Json.Arr(files.stream().map(Json::of).toList()));
         }
         if (dataPath != null) {
-            kanban = kanban.with("dataPath", Json.of(dataPath));
+            kanban = kanban.with("dataPath", dataPath);
         }
         kanban = kanban.with("metadata", parseMetadata());
         String path = "/api/services/" + AionApi.urlEncode(CommandAliases.serviceName(service)) + "/" + instanceNumber

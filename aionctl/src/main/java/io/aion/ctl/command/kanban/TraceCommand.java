@@ -107,7 +107,7 @@ public final class TraceCommand extends DeviceShowCommand {
                 .lines(width));
         for (Json deadLetter : response.items("parked")) {
             boolean isDead = deadLetter.text("queue").equals("dead");
-            String service = deadLetter.text(deadLetter.at("service").text().isEmpty() ? "from" : "service");
+            String service = deadLetter.text(deadLetter.text("service").isEmpty() ? "from" : "service");
             String time = deadLetter.text("at");
             String deviceName = deviceOption.name().orElse(deadLetter.text("device"));
             lines.add("");

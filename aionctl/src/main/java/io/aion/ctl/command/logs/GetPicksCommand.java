@@ -43,7 +43,7 @@ public final class GetPicksCommand extends ShowCommand {
             case "stuck" -> "the microservice is running, but does not process the kanban in its queue";
             case "cycle" ->
                 CycleText.onTimePercent(values) + " on time, goal "
-                        + CycleText.formatNumber(values.at("goal").number(0)) + "% ("
+                        + CycleText.formatNumber(values.number("goal")) + "% ("
                         + CycleText.causeName(values.text("cause")) + ")";
             default -> (values.at("trouble").isNull() ? pick : values).text("text");
         };

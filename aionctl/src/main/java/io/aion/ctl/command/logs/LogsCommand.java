@@ -274,7 +274,7 @@ public final class LogsCommand extends AionCommand {
 
     private static List<Integer> fetchInstanceNumbers(AionApi api, String name) {
         List<Integer> instanceNumbers = api.get("/api/services/" + AionApi.urlEncode(name)).items("instances").stream()
-                .map(instance -> (int) instance.at("number").number(0))
+                .map(instance -> (int) instance.number("number"))
                 .filter(number -> number > 0)
                 .distinct()
                 .sorted()

@@ -29,8 +29,7 @@ public final class StackTraces {
                 || deadLetter.at("at").isNull()) {
             return "";
         }
-        String path = StoredLogs.requestPath(deadLetter.text("service"), (int)
-                        deadLetter.at("number").number(0))
+        String path = StoredLogs.requestPath(deadLetter.text("service"), (int) deadLetter.number("number"))
                 + "&from="
                 + AionApi.urlEncode(Instant.parse(deadLetter.text("at"))
                         .minusSeconds(MAX_LEAD_SECONDS)

@@ -121,7 +121,7 @@ final class WorkerLogs {
                 env.printErr("aionctl: " + deviceName + " has more log output than these " + limit
                         + " lines; 'aionctl logs --device " + deviceName + " --since TIME' shows more");
             }
-            newLines.reversed().forEach(line -> lines.add(line.with("device", Json.of(deviceName))));
+            newLines.reversed().forEach(line -> lines.add(line.with("device", deviceName)));
         }
         lines.sort(Comparator.comparing(line -> line.text("at")));
         return lines;
@@ -134,8 +134,10 @@ final class WorkerLogs {
     private List<Json> fetch(String path) {
         if (deviceOption.name().isPresent()) {
             Json body = deviceOption.targetApi(api).get(path);
-            return List.of(new Json.Obj(
-                    Map.of("device", Json.of(deviceOption.name().get()), "status", Json.of(200), "body", body)));
+            return List.of(Json.NULL
+                    .with("device", deviceOption.name().get())
+                    .with("status", 200)
+                    .with("body", body));
         }
         return api.get("/api/workers/*" + path).items();
     }

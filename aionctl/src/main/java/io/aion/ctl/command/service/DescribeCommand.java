@@ -15,6 +15,7 @@ import io.aion.ctl.output.UnreportedText;
 import io.aion.ctl.top.BoardView;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -92,7 +93,7 @@ public final class DescribeCommand extends ShowCommand {
     }
 
     private static boolean isRemoved(Json service) {
-        return service.at("removed").isTrue();
+        return service.isTrue("removed");
     }
 
     /** Returns the microservice's rows of the live status (the board). A failure only causes a warning. */
@@ -130,7 +131,7 @@ public final class DescribeCommand extends ShowCommand {
                         lines.add("  " + Table.printable(key) + " -> " + Table.printable(formatTargets(targets))));
         for (Json other : service.items("removedServices")) {
             long waitingCount = other.items("instances").stream()
-                    .mapToLong(instance -> (long) instance.at("waiting").number(0))
+                    .mapToLong(instance -> (long) instance.number("waiting"))
                     .sum();
             if (waitingCount > 0) {
                 lines.add("  " + waitingCount
@@ -172,7 +173,7 @@ public final class DescribeCommand extends ShowCommand {
                     .findFirst()
                     .orElse("");
             lines.add("  " + Table.printable(groupLabel + JsonWriter.compact(group.at("fields"))) + "  changed "
-                    + TimeText.age(group.text("changed"), env().clock().instant()) + " ago");
+                    + TimeText.age(group.text("changed"), env().now()) + " ago");
         }
         if (groups.size() > MAX_KEPT_FIELD_LINES) {
             lines.add("  and " + (groups.size() - MAX_KEPT_FIELD_LINES) + " more, which -o json shows");
@@ -183,11 +184,7 @@ public final class DescribeCommand extends ShowCommand {
     private static String formatTargets(Json targets) {
         return targets.items().isEmpty()
                 ? "nothing: its kanban end here"
-                : String.join(
-                        ", ",
-                        targets.items().stream()
-                                .map(DescribeCommand::formatTarget)
-                                .toList());
+                : targets.items().stream().map(DescribeCommand::formatTarget).collect(Collectors.joining(", "));
     }
 
     private static String formatTarget(Json target) {
@@ -197,7 +194,7 @@ public final class DescribeCommand extends ShowCommand {
     }
 
     private void addInstance(Json instance, List<String> lines) {
-        String age = TimeText.age(instance.text("since"), env().clock().instant());
+        String age = TimeText.age(instance.text("since"), env().now());
         String pid = instance.text("pid");
         lines.add("  " + instance.text("number") + "  "
                 + instance.text("state")
@@ -207,8 +204,7 @@ public final class DescribeCommand extends ShowCommand {
                 + ", restarts " + instance.text("restarts")
                 + (instance.at("waiting").isNull() ? "" : ", waiting " + instance.text("waiting")));
         addDetail("", instance.text("reason"), lines);
-        String lastExitAge =
-                TimeText.age(instance.text("lastExit", "at"), env().clock().instant());
+        String lastExitAge = TimeText.age(instance.text("lastExit", "at"), env().now());
         addDetail(
                 "last run: ",
                 instance.text("lastExit", "how") + (lastExitAge.isEmpty() ? "" : ", " + lastExitAge + " ago"),
@@ -244,7 +240,7 @@ public final class DescribeCommand extends ShowCommand {
                 .column("LAST FLOW", "lastOut", "flow");
         table.keepColumnsIf(isWide, "LAST FLOW").lines(width - 2).forEach(line -> lines.add("  " + line));
         for (Json row : rows) {
-            if (!row.at("growingSince").isNull()) {
+            if (row.has("growingSince")) {
                 lines.add("  " + row.text("number") + " " + BoardView.backlogWarning(row));
             }
             String numberPrefix = "  " + row.text("number") + " ";

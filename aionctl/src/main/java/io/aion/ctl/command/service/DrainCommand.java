@@ -60,7 +60,7 @@ public final class DrainCommand extends AionCommand {
             int movedThisRound = 0;
             Json response = api.send("POST", path);
             for (Json queue : response.items("queues")) {
-                int count = (int) queue.at("moved").number(0);
+                int count = (int) queue.number("moved");
                 movedThisRound += count;
                 movedCounts.merge(queue.text("queue") + " to " + queue.text("to"), count, Integer::sum);
                 String error = queue.text("trouble");

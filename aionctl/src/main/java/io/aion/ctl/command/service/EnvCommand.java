@@ -43,7 +43,7 @@ public final class EnvCommand extends AionCommand {
         // Warn if AION also runs this instance, because AION's process would compete for the kanban with the one that
         // the user starts.
         if (api.get(path).items("instances").stream()
-                .anyMatch(instance -> instance.at("number").number(0) == instanceNumber
+                .anyMatch(instance -> instance.number("number") == instanceNumber
                         && !instance.text("state").equals("no-command")
                         && !RestartCommand.runsOutsideAion(instance))) {
             env().printErr(

@@ -90,8 +90,7 @@ public final class ExplainCommand extends ShowCommand {
      */
     private static Json withUnreportedInstances(AionApi api, Json response) {
         List<Json> rows = api.getOrNull("/api/board/glance").items("services").stream()
-                .filter(row -> row.at("service").equals(response.at("name"))
-                        && row.at("unreported").number(0) > 0)
+                .filter(row -> row.at("service").equals(response.at("name")) && row.number("unreported") > 0)
                 .toList();
         return rows.isEmpty() ? response : response.with("board", new Json.Arr(rows));
     }

@@ -50,8 +50,8 @@ public final class GetHealthCommand extends DeviceShowCommand {
         return String.format(
                 Locale.ROOT,
                 "%.1f GB a day to %s%s",
-                writes.at("bytesPerDay").number(0) / 1e9,
+                writes.number("bytesPerDay") / 1e9,
                 writes.text("disk"),
-                writes.at("card").isTrue() ? " (SD card or eMMC)" : "");
+                writes.isTrue("card") ? " (SD card or eMMC)" : "");
     }
 }

@@ -23,9 +23,7 @@ public final class GetOwnPodsCommand extends DeviceShowCommand {
         // In a header, "!" keeps the column from being truncated.
         return new Table(response.items())
                 .column("SERVICE", "service")
-                .column(
-                        "HEALTH!",
-                        pod -> pod.text("health") + (pod.at("standby").isTrue() ? ", standby" : ""))
+                .column("HEALTH!", pod -> pod.text("health") + (pod.isTrue("standby") ? ", standby" : ""))
                 .column("POD!", "pod")
                 .column("NODE", "node")
                 .column("VERSION", "version")

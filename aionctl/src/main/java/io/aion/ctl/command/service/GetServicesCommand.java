@@ -63,8 +63,8 @@ public final class GetServicesCommand extends DeviceShowCommand {
     private static Json fromHealthReport(Json service) {
         String reason = service.text("reason");
         Json instance = Json.NULL
-                .with("state", Json.of("unknown"))
-                .with("reason", Json.of("was " + service.text("state") + (reason.isEmpty() ? "" : ": " + reason)))
+                .with("state", "unknown")
+                .with("reason", "was " + service.text("state") + (reason.isEmpty() ? "" : ": " + reason))
                 .with("waiting", service.at("waiting"));
         return Json.NULL.with("name", service.at("name")).with("instances", new Json.Arr(List.of(instance)));
     }
@@ -80,8 +80,7 @@ public final class GetServicesCommand extends DeviceShowCommand {
                 .flatMap(service ->
                         service.items("instances").stream().map(instance -> instance.with("service", service)))
                 .toList();
-        boolean hasCycles =
-                instances.stream().anyMatch(instance -> !instance.at("cycle").isNull());
+        boolean hasCycles = instances.stream().anyMatch(instance -> instance.has("cycle"));
         // In a header, ">" right-aligns the column.
         return new Table(instances)
                 .column("DEVICE", "service", "device")
@@ -90,10 +89,7 @@ public final class GetServicesCommand extends DeviceShowCommand {
                 .column("NO>", GetServicesCommand::instanceNumber)
                 .column("MODE", "mode")
                 .column("STATE", "state")
-                .column(
-                        "SINCE>",
-                        instance -> TimeText.age(
-                                instance.text("since"), env().clock().instant()))
+                .column("SINCE>", instance -> TimeText.age(instance.text("since"), env().now()))
                 .column("RESTARTS>", "restarts")
                 .column("WAITING>", "waiting")
                 .column("ON TIME>", instance -> CycleText.onTimePercent(instance.at("cycle")))
@@ -111,6 +107,6 @@ public final class GetServicesCommand extends DeviceShowCommand {
 
     private static String reason(Json instance) {
         String reason = instance.text("reason");
-        return reason.isEmpty() && !instance.at("cycle").isNull() ? CycleText.goalStatus(instance.at("cycle")) : reason;
+        return reason.isEmpty() && instance.has("cycle") ? CycleText.goalStatus(instance.at("cycle")) : reason;
     }
 }

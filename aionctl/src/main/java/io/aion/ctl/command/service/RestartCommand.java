@@ -68,8 +68,7 @@ public final class RestartCommand extends AionCommand {
 
     private Stream<Json> selectedInstances(Json service) {
         return service.items("instances").stream()
-                .filter(instance ->
-                        instanceNumber == null || instance.at("number").number(0) == instanceNumber);
+                .filter(instance -> instanceNumber == null || instance.number("number") == instanceNumber);
     }
 
     /** Returns whether a user has started the instance's program, so that AION knows no process of it. */

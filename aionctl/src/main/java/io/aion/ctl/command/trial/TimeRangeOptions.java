@@ -26,16 +26,12 @@ final class TimeRangeOptions {
 
     /** Returns the start of the range, which defaults to the epoch. */
     Instant from(Env env) {
-        return since == null
-                ? Instant.EPOCH
-                : TimeArguments.parse("--since", since, env.clock().instant());
+        return since == null ? Instant.EPOCH : TimeArguments.parse("--since", since, env.now());
     }
 
     /** Returns the end of the range, which defaults to {@link Instant#MAX}. */
     Instant to(Env env) {
-        return until == null
-                ? Instant.MAX
-                : TimeArguments.parse("--until", until, env.clock().instant());
+        return until == null ? Instant.MAX : TimeArguments.parse("--until", until, env.now());
     }
 
     /**
@@ -47,7 +43,7 @@ final class TimeRangeOptions {
             throw CommandFailedException.usage("--since is required, for example: --since 1h");
         }
         Json lag = api.get("/api/kanban/lag");
-        if (lag.at("behind").isTrue()) {
+        if (lag.isTrue("behind")) {
             env.printErr(lag.text("message"));
         }
         Instant storedUntil = Instant.parse(lag.text("storedUntil"));

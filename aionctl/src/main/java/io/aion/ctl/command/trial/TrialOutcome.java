@@ -51,10 +51,10 @@ record TrialOutcome(
 
     private Json toJson() {
         return FindingsJson.of(findings)
-                .with("kanban", Json.of(kanbanCount))
-                .with("leftOut", Json.of(skippedCount))
-                .with("from", Json.of(from.toString()))
-                .with("to", Json.of(to.toString()))
-                .with("tookMillis", Json.of(elapsed.toMillis()));
+                .with("kanban", kanbanCount)
+                .with("leftOut", skippedCount)
+                .with("from", from.toString())
+                .with("to", to.toString())
+                .with("tookMillis", elapsed.toMillis());
     }
 }

@@ -142,7 +142,7 @@ public final class TryCommand extends AionCommand {
                     : "No rule, program or route has changed. Add --all to run the rules and programs anyway.";
             env().printErr(message);
             if (jsonEvents) {
-                Instant now = env().clock().instant();
+                Instant now = env().now();
                 new TrialOutcome(0, 0, now, now, Duration.ZERO, Findings.NONE).print(env(), true);
             }
             return ExitCode.OK;

@@ -6,7 +6,6 @@ import io.aion.ctl.api.AionApi;
 import io.aion.ctl.command.AionCommand;
 import io.aion.ctl.command.StandardInput;
 import io.aion.ctl.json.Json;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -36,7 +35,7 @@ public final class WebUserAddCommand extends AionCommand {
         if (password.isEmpty()) {
             throw CommandFailedException.usage("the password is empty; type it, or send it to standard input");
         }
-        Json body = new Json.Obj(Map.of("role", Json.of(role), "password", Json.of(password)));
+        Json body = Json.NULL.with("role", role).with("password", password);
         api.send("PUT", "/api/users/" + AionApi.urlEncode(name), body);
         env().println(name + " may sign in as " + role);
         return ExitCode.OK;

@@ -32,54 +32,54 @@ public final class FindingsJson {
     private static Json executedToJson(ExecutedService service) {
         OutputSummary outputs = service.outputs();
         return Json.NULL
-                .with("name", Json.of(service.name()))
-                .with("summary", Json.of(FindingsText.summary(outputs)))
-                .with("received", Json.of(service.inputCount()))
-                .with("finished", Json.of(outputs.recordedCount()))
-                .with("wouldFinish", Json.of(outputs.simulatedCount()))
+                .with("name", service.name())
+                .with("summary", FindingsText.summary(outputs))
+                .with("received", service.inputCount())
+                .with("finished", outputs.recordedCount())
+                .with("wouldFinish", outputs.simulatedCount())
                 .with("differences", toArray(outputs.differences(), FindingsJson::differenceToJson))
                 .with("givenUp", toArray(outputs.deadLetters(), FindingsJson::differenceToJson))
-                .with("gaveUpBefore", Json.of(service.deadLetteredBefore()))
-                .with("notCompared", Json.of(outputs.skippedCount()))
-                .with("tookMicros", Json.of(outputs.recordedMeanTime().toNanos() / 1_000))
-                .with("wouldTakeMicros", Json.of(outputs.simulatedMeanTime().toNanos() / 1_000))
+                .with("gaveUpBefore", service.deadLetteredBefore())
+                .with("notCompared", outputs.skippedCount())
+                .with("tookMicros", outputs.recordedMeanTime().toNanos() / 1_000)
+                .with("wouldTakeMicros", outputs.simulatedMeanTime().toNanos() / 1_000)
                 .with("timeline", toArray(outputs.timeline(), FindingsJson::bucketToJson));
     }
 
     private static Json differenceToJson(Difference difference) {
         return Json.NULL
-                .with("type", Json.of(difference.kind().type().name()))
-                .with("subject", Json.of(difference.kind().subject()))
-                .with("earlier", Json.of(difference.kind().previousKey()))
-                .with("count", Json.of(difference.count()))
-                .with("first", Json.of(difference.firstTime().toString()))
-                .with("example", Json.of(difference.example()));
+                .with("type", difference.kind().type().name())
+                .with("subject", difference.kind().subject())
+                .with("earlier", difference.kind().previousKey())
+                .with("count", difference.count())
+                .with("first", difference.firstTime().toString())
+                .with("example", difference.example());
     }
 
     private static Json bucketToJson(Timeline.TimeBucket bucket) {
         return Json.NULL
-                .with("first", Json.of(bucket.firstTime().toString()))
-                .with("last", Json.of(bucket.lastTime().toString()))
-                .with("same", Json.of(bucket.unchanged()))
-                .with("gone", Json.of(bucket.removed()))
-                .with("added", Json.of(bucket.added()));
+                .with("first", bucket.firstTime().toString())
+                .with("last", bucket.lastTime().toString())
+                .with("same", bucket.unchanged())
+                .with("gone", bucket.removed())
+                .with("added", bucket.added());
     }
 
     private static Json observedToJson(ObservedService service) {
         return Json.NULL
-                .with("name", Json.of(service.name()))
-                .with("got", Json.of(service.recordedInputs()))
-                .with("wouldGet", Json.of(service.simulatedInputs()))
+                .with("name", service.name())
+                .with("got", service.recordedInputs())
+                .with("wouldGet", service.simulatedInputs())
                 .with("changedProgram", new Json.Bool(service.isBlockedProgram()))
                 .with("givenUp", toArray(service.deadLetters(), FindingsJson::differenceToJson))
-                .with("gaveUpBefore", Json.of(service.deadLetteredBefore()));
+                .with("gaveUpBefore", service.deadLetteredBefore());
     }
 
     private static Json untriedToJson(UntriedService service) {
         return Json.NULL
-                .with("name", Json.of(service.name()))
-                .with("reason", Json.of(service.reason().name()))
-                .with("text", Json.of(service.reason().text()));
+                .with("name", service.name())
+                .with("reason", service.reason().name())
+                .with("text", service.reason().text());
     }
 
     private static <T> Json toArray(List<T> items, Function<T, Json> converter) {

@@ -143,9 +143,9 @@ final class CsvReader {
             throw new IllegalArgumentException(
                     "this row is older than an earlier row; sort the rows by 'at', oldest first");
         }
-        entry = entry.with("at", Json.of(sentAt.toString()));
+        entry = entry.with("at", sentAt.toString());
         if (entry.at("id").isNull()) {
-            entry = entry.with("id", Json.of(KanbanId.newFlowId(Clock.fixed(sentAt, ZoneOffset.UTC))));
+            entry = entry.with("id", KanbanId.newFlowId(Clock.fixed(sentAt, ZoneOffset.UTC)));
         }
         return entry.at("flow").isNull() ? entry.with("flow", entry.at("id")) : entry;
     }

@@ -61,9 +61,9 @@ public final class RecordingEntries {
                 entry.text("toDevice"),
                 entry.text("key"),
                 instanceNumber,
-                entry.at("priorSuccess").isTrue(),
+                entry.isTrue("priorSuccess"),
                 entry.text("dataPath"),
-                entry.at("fileList").texts(),
+                entry.texts("fileList"),
                 PlainValues.toMap(entry.at("metadata")));
         String device = kanban.nextDeviceName();
         // The event time is encoded in the flow's id. The receiver "DEVICE/" stands for another device.

@@ -96,7 +96,7 @@ public final class RecordingWriter {
                     skippedCount++;
                     return;
                 }
-                savedEntry = entry.with("dataPath", Json.of(folder))
+                savedEntry = entry.with("dataPath", folder)
                         .with(
                                 "fileList",
                                 new Json.Arr(names.get().stream().map(Json::of).toList()));

@@ -55,9 +55,8 @@ public record SpanStart(boolean isStateKnown, StartState state, Instant readFrom
         // A snapshot after `from` is usable only if it is "blank": it contains no rule. Snapshots older than the log
         // are usable only if they are all "idle": no rule had consumed a kanban since the rule started.
         if (candidates.isEmpty()
-                || (lastIndex < 0 && !candidates.getFirst().at("blank").isTrue())
-                || !olderThanLog.stream()
-                        .allMatch(snapshot -> snapshot.at("idle").isTrue())) {
+                || (lastIndex < 0 && !candidates.getFirst().isTrue("blank"))
+                || !olderThanLog.stream().allMatch(snapshot -> snapshot.isTrue("idle"))) {
             return new SpanStart(
                     false,
                     StartState.NONE,
@@ -100,7 +99,7 @@ public record SpanStart(boolean isStateKnown, StartState state, Instant readFrom
                             new StateEntry(
                                     PlainValues.toMap(entry.at("value")),
                                     asLong(entry.at("due")),
-                                    entry.at("evictable").isTrue())));
+                                    entry.isTrue("evictable"))));
             Map<String, Instant> lastSentAtBySender = new HashMap<>();
             // "taken" holds, for each sender, the send time of the last kanban that the rule consumed.
             rule.at("taken")
