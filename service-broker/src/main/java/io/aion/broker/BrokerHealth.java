@@ -10,15 +10,7 @@ import org.springframework.boot.health.contributor.HealthIndicator;
  * The leader is ready if it can reach RabbitMQ and if Kubernetes already routes requests to its pod. A standby is ready
  * if it knows which service broker is the leader.
  */
-final class BrokerHealth implements HealthIndicator {
-
-    private final TopologyReconciler topology;
-    private final Leadership leadership;
-
-    BrokerHealth(TopologyReconciler topology, Leadership leadership) {
-        this.topology = topology;
-        this.leadership = leadership;
-    }
+record BrokerHealth(TopologyReconciler topology, Leadership leadership) implements HealthIndicator {
 
     @Override
     public Health health() {

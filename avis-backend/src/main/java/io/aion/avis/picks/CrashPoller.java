@@ -18,21 +18,11 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Asks the service broker which microservices are running and which have crashed, and tells the {@link Picker}. */
-public final class CrashPoller {
+public record CrashPoller(ServiceLocations serviceLocations, Picker picker, JsonMapper json) {
 
     private static final Logger LOG = LoggerFactory.getLogger(CrashPoller.class);
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
-
-    private final ServiceLocations serviceLocations;
-    private final Picker picker;
-    private final JsonMapper json;
-
-    public CrashPoller(ServiceLocations serviceLocations, Picker picker, JsonMapper json) {
-        this.serviceLocations = serviceLocations;
-        this.picker = picker;
-        this.json = json;
-    }
 
     /** Polls once, and ignores a failed request. */
     void poll() throws InterruptedException {

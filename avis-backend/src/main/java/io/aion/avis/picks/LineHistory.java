@@ -23,7 +23,7 @@ import org.springframework.dao.DataAccessException;
  * Reads stored log lines, so that the important ones can be picked. Lines are stored in blocks, each with consecutive
  * lines of one service.
  */
-final class LineHistory {
+record LineHistory(LogWriter writer, BlockIndex index, LogStore store) {
 
     private static final Logger LOG = LoggerFactory.getLogger(LineHistory.class);
 
@@ -38,16 +38,6 @@ final class LineHistory {
     private static final long EXIT_TOLERANCE_MILLIS = 500;
 
     private static final long FLUSH_TIMEOUT_SECONDS = 5;
-
-    private final LogWriter writer;
-    private final BlockIndex index;
-    private final LogStore store;
-
-    LineHistory(LogWriter writer, BlockIndex index, LogStore store) {
-        this.writer = writer;
-        this.index = index;
-        this.store = store;
-    }
 
     /** Waits a few seconds for all pending lines to be stored, and returns whether they were. */
     boolean awaitStored() throws InterruptedException {

@@ -20,17 +20,9 @@ import org.springframework.web.bind.annotation.RestController;
 /** The HTTP endpoints for {@code avis-rules.yml}, the user's rules for picking important log lines. */
 @RestController
 @RequestMapping("/api/picks/rules")
-public final class RulesController {
+public record RulesController(PickRules rules, RuleTrial trial) {
 
     private static final Logger LOG = LoggerFactory.getLogger(RulesController.class);
-
-    private final PickRules rules;
-    private final RuleTrial trial;
-
-    public RulesController(PickRules rules, RuleTrial trial) {
-        this.rules = rules;
-        this.trial = trial;
-    }
 
     /** Returns the current rules file, with its errors and warnings. The response has an ETag for {@code If-Match}. */
     @GetMapping

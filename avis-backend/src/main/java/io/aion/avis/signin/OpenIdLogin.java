@@ -26,7 +26,14 @@ import org.springframework.security.oauth2.core.endpoint.OAuth2AuthorizationRequ
 import org.springframework.security.oauth2.core.user.OAuth2User;
 
 /** Adds the OpenID Connect login flow, which ends by opening a normal AION session. */
-final class OpenIdLogin {
+record OpenIdLogin(
+        ClientRegistrationRepository registrations,
+        Providers providers,
+        SignInProperties settings,
+        CallerResolver callers,
+        Sessions sessions,
+        OpenIdRequests requests,
+        SignInAudit audit) {
 
     private static final Logger LOG = LoggerFactory.getLogger(OpenIdLogin.class);
 
@@ -38,31 +45,6 @@ final class OpenIdLogin {
     private static final String PAGE_URL = "../";
 
     private static final int MAX_NAME_LENGTH = 64;
-
-    private final ClientRegistrationRepository registrations;
-    private final Providers providers;
-    private final SignInProperties settings;
-    private final CallerResolver callers;
-    private final Sessions sessions;
-    private final OpenIdRequests requests;
-    private final SignInAudit audit;
-
-    OpenIdLogin(
-            ClientRegistrationRepository registrations,
-            Providers providers,
-            SignInProperties settings,
-            CallerResolver callers,
-            Sessions sessions,
-            OpenIdRequests requests,
-            SignInAudit audit) {
-        this.registrations = registrations;
-        this.providers = providers;
-        this.settings = settings;
-        this.callers = callers;
-        this.sessions = sessions;
-        this.requests = requests;
-        this.audit = audit;
-    }
 
     void addTo(HttpSecurity http) {
         http.oauth2Login(login -> login.clientRegistrationRepository(registrations)

@@ -11,17 +11,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Authenticates users by password. Limits failed attempts per address and per user, whichever page they come from. */
-final class PasswordCheck {
-
-    private final Users users;
-    private final Passwords passwords;
-    private final AttemptLimiter attempts;
-
-    PasswordCheck(Users users, Passwords passwords, AttemptLimiter attempts) {
-        this.users = users;
-        this.passwords = passwords;
-        this.attempts = attempts;
-    }
+record PasswordCheck(Users users, Passwords passwords, AttemptLimiter attempts) {
 
     boolean hasUserWithRole(Predicate<Role> roleFilter) {
         return users.all().stream().map(User::role).anyMatch(roleFilter);

@@ -9,13 +9,7 @@ import org.springframework.security.web.context.HttpRequestResponseHolder;
 import org.springframework.security.web.context.SecurityContextRepository;
 
 /** Loads the security context from AION's session cookie. */
-final class SessionContextRepository implements SecurityContextRepository {
-
-    private final Sessions sessions;
-
-    SessionContextRepository(Sessions sessions) {
-        this.sessions = sessions;
-    }
+record SessionContextRepository(Sessions sessions) implements SecurityContextRepository {
 
     @Override
     @SuppressWarnings("deprecation") // required by the interface

@@ -23,38 +23,18 @@ import org.springframework.web.bind.annotation.RestController;
 /** The HTTP endpoints for signing in and out from other machines. */
 @RestController
 @RequestMapping(SessionController.PATH)
-public final class SessionController {
+public record SessionController(
+        SignInProperties settings,
+        CallerResolver callers,
+        Users users,
+        Providers providers,
+        PasswordCheck passwords,
+        SignInCodes codes,
+        Sessions sessions,
+        SignInAudit audit) {
 
     /** The endpoint's path. It is directly under /api, so that browsers scope the session cookie to all of /api. */
     static final String PATH = "/api/session";
-
-    private final SignInProperties settings;
-    private final CallerResolver callers;
-    private final Users users;
-    private final Providers providers;
-    private final PasswordCheck passwords;
-    private final SignInCodes codes;
-    private final Sessions sessions;
-    private final SignInAudit audit;
-
-    SessionController(
-            SignInProperties settings,
-            CallerResolver callers,
-            Users users,
-            Providers providers,
-            PasswordCheck passwords,
-            SignInCodes codes,
-            Sessions sessions,
-            SignInAudit audit) {
-        this.settings = settings;
-        this.callers = callers;
-        this.users = users;
-        this.providers = providers;
-        this.passwords = passwords;
-        this.codes = codes;
-        this.sessions = sessions;
-        this.audit = audit;
-    }
 
     /**
      * The caller's session.

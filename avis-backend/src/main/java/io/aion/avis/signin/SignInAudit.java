@@ -12,15 +12,7 @@ import org.springframework.http.HttpStatus;
 import org.springframework.web.ErrorResponseException;
 
 /** Records sign-ins, and changes that were rejected as unauthorized, in the audit log. */
-final class SignInAudit {
-
-    private final AuditLog log;
-    private final Users users;
-
-    SignInAudit(AuditLog log, Users users) {
-        this.log = log;
-        this.users = users;
-    }
+record SignInAudit(AuditLog log, Users users) {
 
     static String displayAddress(Caller caller) {
         return caller.address().isEmpty() ? "behind a proxy" : caller.address();

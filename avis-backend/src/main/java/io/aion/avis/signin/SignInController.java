@@ -20,34 +20,18 @@ import org.springframework.web.bind.annotation.RestController;
  */
 @RestController
 @RequestMapping("/api/page")
-public final class SignInController {
+public record SignInController(
+        SignInCodes codes,
+        ApiToken token,
+        PageFiles pageFiles,
+        CallerResolver callers,
+        SignInProperties settings,
+        SignInAudit audit) {
 
     /** The path at which a browser exchanges its code. */
     static final String SIGN_IN_PATH = "/api/page/sign-in";
 
     private static final String BEARER_PREFIX = "Bearer ";
-
-    private final SignInCodes codes;
-    private final ApiToken token;
-    private final PageFiles pageFiles;
-    private final CallerResolver callers;
-    private final SignInProperties settings;
-    private final SignInAudit audit;
-
-    SignInController(
-            SignInCodes codes,
-            ApiToken token,
-            PageFiles pageFiles,
-            CallerResolver callers,
-            SignInProperties settings,
-            SignInAudit audit) {
-        this.codes = codes;
-        this.token = token;
-        this.pageFiles = pageFiles;
-        this.callers = callers;
-        this.settings = settings;
-        this.audit = audit;
-    }
 
     /** A one-time sign-in code. Never logged. */
     public record Code(String code) {

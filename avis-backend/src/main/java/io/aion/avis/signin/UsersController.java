@@ -19,19 +19,7 @@ import org.springframework.web.bind.annotation.RestController;
 /** The HTTP endpoints for managing the users who sign in with a password. */
 @RestController
 @RequestMapping("/api/users")
-public final class UsersController {
-
-    private final Users users;
-    private final Passwords passwords;
-    private final Sessions sessions;
-    private final PageSignIn pageSignIn;
-
-    UsersController(Users users, Passwords passwords, Sessions sessions, PageSignIn pageSignIn) {
-        this.users = users;
-        this.passwords = passwords;
-        this.sessions = sessions;
-        this.pageSignIn = pageSignIn;
-    }
+public record UsersController(Users users, Passwords passwords, Sessions sessions, PageSignIn pageSignIn) {
 
     /** A user's name and role. */
     public record UserView(String name, String role) {

@@ -40,12 +40,7 @@ import org.springframework.web.bind.annotation.RestController;
  * "thing" is the item, such as a machine, that one tile or row of a user-defined page shows.
  */
 @RestController
-public final class PagesController {
-
-    private final UserPages pages;
-    private final SeriesStore series;
-    private final ErrorLineController errorLines;
-    private final Clock clock;
+public record PagesController(UserPages userPages, SeriesStore series, ErrorLineController errorLines, Clock clock) {
 
     /**
      * A tile or row whose next value is overdue.
@@ -90,23 +85,16 @@ public final class PagesController {
         }
     }
 
-    PagesController(UserPages pages, SeriesStore series, ErrorLineController errorLines, Clock clock) {
-        this.errorLines = errorLines;
-        this.clock = clock;
-        this.pages = pages;
-        this.series = series;
-    }
-
     /** Lists the pages, each with the reason if it can't be served. */
     @GetMapping("/api/pages")
     List<UserPages.State> pages() {
-        return pages.states();
+        return userPages.states();
     }
 
     /** Returns the time zone, the machines and the pages of this device. */
     @GetMapping("/api/pages/plant")
     Plant plant() {
-        ServicesFile file = pages.servicesFile();
+        ServicesFile file = userPages.servicesFile();
         Set<Machine> machines = new LinkedHashSet<>();
         for (Microservice connector : file.microservices().values()) {
             // A connector lists its machines either directly in its settings, or in a separate file.
@@ -116,11 +104,12 @@ public final class PagesController {
                                     .orElse("")
                             instanceof Map<?, ?> inlineMachines
                     ? inlineMachines.keySet()
-                    : LimitsReader.readMachineNames(pages.dependencies().servicesDir(), connector);
+                    : LimitsReader.readMachineNames(userPages.dependencies().servicesDir(), connector);
             machineNames.forEach(
                     name -> machines.add(new Machine(connector.name(), LimitTable.MACHINE_FIELD, name.toString())));
         }
-        pages.things()
+        userPages
+                .things()
                 .forEach((repeat, things) -> things.all()
                         .forEach(thing -> things.senders(thing)
                                 .forEach(service -> machines.add(new Machine(service, repeat.by(), thing.name())))));
@@ -144,21 +133,21 @@ public final class PagesController {
             @RequestParam(defaultValue = "0") String from,
             @RequestParam(defaultValue = "0") String to)
             throws InterruptedException {
-        ServicesFile file = pages.servicesFile();
+        ServicesFile file = userPages.servicesFile();
         List<String> rules = file.microservices().values().stream()
                 .filter(service -> service.has(Trait.RAISES_ALARMS))
                 .map(Microservice::name)
                 .toList();
         // The last argument allows access to every field, because this endpoint serves the operator UI.
         return new AlarmHistory(file, rules, (_, _) -> true)
-                .read(new ServiceCalls(pages.dependencies()), thing, from, to, (_, _) -> "");
+                .read(new ServiceCalls(userPages.dependencies()), thing, from, to, (_, _) -> "");
     }
 
     /** Returns this service's input for the device's health check. */
     @GetMapping("/api/facts/avis-backend")
     HealthFacts.Avis facts() {
         Map<String, String> problems = new TreeMap<>();
-        pages.states().forEach(page -> problems.put(page.name(), page.problem()));
+        userPages.states().forEach(page -> problems.put(page.name(), page.problem()));
         problems.values().removeIf(String::isEmpty);
         return new HealthFacts.Avis(errorLines.counts(), problems);
     }
@@ -167,7 +156,7 @@ public final class PagesController {
     @GetMapping("/api/pages/silent")
     List<SilentThing> silent() {
         List<SilentThing> overdue = new ArrayList<>();
-        pages.things().forEach((repeat, things) -> {
+        userPages.things().forEach((repeat, things) -> {
             for (Thing thing : things.all()) {
                 things.latestValue(thing)
                         .filter(value -> value.isOverdue(clock.millis()))
@@ -188,7 +177,7 @@ public final class PagesController {
     @PostMapping("/api/pages/forget")
     void forget(@RequestParam String field, @RequestParam String name, HttpServletRequest request)
             throws InterruptedException {
-        for (Map.Entry<ShowItem.Repeat, ShownThings> entry : pages.things().entrySet()) {
+        for (Map.Entry<ShowItem.Repeat, ShownThings> entry : userPages.things().entrySet()) {
             Optional<Thing> thing = entry.getValue().find(name);
             if (entry.getKey().by().equals(field) && thing.isPresent()) {
                 entry.getValue().forget(thing.get(), CallerHeaders.user(request));

@@ -18,18 +18,10 @@ import org.springframework.web.server.ResponseStatusException;
 
 /** Serves the audit log. */
 @RestController
-public final class AuditController {
+public record AuditController(AuditLog log, ApiGuard guard) {
 
     /** The maximum number of entries per response, which both this process and aionctl hold in memory. */
     private static final int MAX_ENTRIES = 20_000;
-
-    private final AuditLog log;
-    private final ApiGuard guard;
-
-    public AuditController(AuditLog log, ApiGuard guard) {
-        this.log = log;
-        this.guard = guard;
-    }
 
     /**
      * Returns the entries from {@code since} (inclusive) to {@code until} (exclusive), oldest first. Requires the API

@@ -26,13 +26,7 @@ import org.springframework.web.bind.annotation.RestController;
  */
 @RestController
 @RequestMapping("/api/dead")
-public final class DeadController {
-
-    private final DeadLetters deadLetters;
-
-    public DeadController(DeadLetters deadLetters) {
-        this.deadLetters = deadLetters;
-    }
+public record DeadController(DeadLetters deadLetters) {
 
     /**
      * Returns the oldest parked kanban.

@@ -9,15 +9,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** Serves the devices of services.yml and the state of the RabbitMQ topology. */
 @RestController
-public final class DeviceController {
-
-    private final DesiredFile file;
-    private final TopologyReconciler topology;
-
-    public DeviceController(DesiredFile file, TopologyReconciler topology) {
-        this.file = file;
-        this.topology = topology;
-    }
+public record DeviceController(DesiredFile file, TopologyReconciler reconciler) {
 
     /** Returns the devices that {@code services.yml} names. */
     @AllowedOnStandby
@@ -32,7 +24,7 @@ public final class DeviceController {
     /** Returns whether the RabbitMQ topology matches {@code services.yml}. */
     @GetMapping("/api/topology")
     public TopologyStatus topology() {
-        return topology.status();
+        return reconciler.status();
     }
 
     /** A device without its password. */

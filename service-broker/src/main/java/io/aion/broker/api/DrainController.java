@@ -17,17 +17,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** Empties the queues of microservices and devices that were removed from services.yml. */
 @RestController
-public final class DrainController {
-
-    private final DesiredFile file;
-    private final Drain drain;
-    private final InstanceReconciler instances;
-
-    public DrainController(DesiredFile file, Drain drain, InstanceReconciler instances) {
-        this.instances = instances;
-        this.file = file;
-        this.drain = drain;
-    }
+public record DrainController(DesiredFile file, Drain drain, InstanceReconciler instances) {
 
     /**
      * Moves the kanban that are left after a service, or some of its instances, were removed from services.yml. Removed

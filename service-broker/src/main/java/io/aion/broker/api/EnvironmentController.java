@@ -16,7 +16,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** Serves the environment of an instance, so that a developer can run its program manually. */
 @RestController
-public final class EnvironmentController {
+public record EnvironmentController(DesiredFile desiredFile, LaunchResolver launchResolver) {
 
     /**
      * The environment variables that AION sets for an instance.
@@ -25,14 +25,6 @@ public final class EnvironmentController {
      * @param withheld the names of confidential variables that are omitted
      */
     public record InstanceVariables(Map<String, String> variables, List<String> withheld) {}
-
-    private final DesiredFile desiredFile;
-    private final LaunchResolver launchResolver;
-
-    public EnvironmentController(DesiredFile desiredFile, LaunchResolver launchResolver) {
-        this.desiredFile = desiredFile;
-        this.launchResolver = launchResolver;
-    }
 
     /**
      * Returns the variables of an instance. They include the RabbitMQ password of the microservices. The request is

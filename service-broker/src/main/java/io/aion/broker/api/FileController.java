@@ -46,7 +46,13 @@ import org.springframework.web.bind.annotation.RestController;
  */
 @RestController
 @RequestMapping("/api/file")
-public final class FileController {
+public record FileController(
+        DesiredFile file,
+        FolderApplier folderApplier,
+        ApiToken token,
+        ServicesDir servicesDir,
+        PublishedPorts ports,
+        ApplicationEventPublisher publisher) {
 
     private static final String YAML_MEDIA_TYPE = "application/yaml;charset=UTF-8";
 
@@ -59,30 +65,8 @@ public final class FileController {
      */
     private static final Duration TAKE_EFFECT_TIMEOUT = Duration.ofSeconds(25);
 
-    private final DesiredFile file;
-    private final FolderApplier folderApplier;
-    private final PublishedPorts ports;
-    private final ApiToken token;
-    private final ServicesDir servicesDir;
-    private final ApplicationEventPublisher publisher;
-
     /** The event that is published when an invalid file is rejected, except in a dry run. */
     public record FileRefusedEvent(String firstError) {}
-
-    public FileController(
-            DesiredFile file,
-            FolderApplier folderApplier,
-            ApiToken token,
-            ServicesDir servicesDir,
-            PublishedPorts ports,
-            ApplicationEventPublisher publisher) {
-        this.file = file;
-        this.folderApplier = folderApplier;
-        this.ports = ports;
-        this.token = token;
-        this.servicesDir = servicesDir;
-        this.publisher = publisher;
-    }
 
     /**
      * Returns the last valid file. With the API token, the response has an ETag for {@code If-Match}. Without the

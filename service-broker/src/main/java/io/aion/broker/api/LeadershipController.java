@@ -7,18 +7,12 @@ import org.springframework.web.bind.annotation.RestController;
 /** Serves the state of the leader election. */
 @RestController
 @AllowedOnStandby
-public final class LeadershipController {
-
-    private final Leadership leadership;
-
-    public LeadershipController(Leadership leadership) {
-        this.leadership = leadership;
-    }
+public record LeadershipController(Leadership election) {
 
     /** Returns whether this service broker is active or on standby. */
     @GetMapping("/api/leadership")
     public LeadershipView leadership() {
-        return new LeadershipView(leadership.name(), leadership.isLeader(), leadership.leaderName());
+        return new LeadershipView(election.name(), election.isLeader(), election.leaderName());
     }
 
     /**

@@ -19,13 +19,7 @@ import org.springframework.web.bind.annotation.RestController;
  * by the ID of a parent, or by its content.
  */
 @RestController
-public final class ParkedErasureController {
-
-    private final DeadLetters deadLetters;
-
-    public ParkedErasureController(DeadLetters deadLetters) {
-        this.deadLetters = deadLetters;
-    }
+public record ParkedErasureController(DeadLetters deadLetters) {
 
     /**
      * Erases the matching kanban from {@code dead} and {@code unrouted} in all virtual hosts. A dry run only counts

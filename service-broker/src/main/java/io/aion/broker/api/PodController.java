@@ -12,22 +12,13 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Serves the health of AION's own pods. */
+/**
+ * Serves the health of AION's own pods.
+ *
+ * @param finder the pod finder, or {@code null} outside Kubernetes
+ */
 @RestController
-public final class PodController {
-
-    private final @Nullable PodFinder finder;
-    private final Leadership leadership;
-
-    /**
-     * Creates the controller.
-     *
-     * @param finder the pod finder, or {@code null} outside Kubernetes
-     */
-    public PodController(@Nullable PodFinder finder, Leadership leadership) {
-        this.finder = finder;
-        this.leadership = leadership;
-    }
+public record PodController(@Nullable PodFinder finder, Leadership leadership) {
 
     /** Returns the health and version of each pod of AION's services, or an empty list outside Kubernetes. */
     @AllowedOnStandby

@@ -10,20 +10,12 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** Serves the queues that services.yml names in {@code env}, with their producers and consumers. */
 @RestController
-public final class QueueController {
-
-    private final NamedQueuesReconciler queues;
-    private final NamedQueueMonitor monitor;
-
-    public QueueController(NamedQueuesReconciler queues, NamedQueueMonitor monitor) {
-        this.monitor = monitor;
-        this.queues = queues;
-    }
+public record QueueController(NamedQueuesReconciler namedQueues, NamedQueueMonitor monitor) {
 
     /** Returns the named queues with their current statistics from RabbitMQ. */
     @GetMapping("/api/queues")
     public List<NamedQueueView> queues() throws IOException, InterruptedException {
-        return queues.queues().stream().map(this::withOverflow).toList();
+        return namedQueues.queues().stream().map(this::withOverflow).toList();
     }
 
     /** Marks the queue as full if it is overflowing now. */

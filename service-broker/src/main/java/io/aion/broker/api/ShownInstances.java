@@ -38,35 +38,20 @@ import java.util.stream.Stream;
  * Lists the microservice instances that the API shows. These are the instances that the reconciler knows, and removed
  * instances whose queues still hold kanban.
  */
-public final class ShownInstances {
+public record ShownInstances(
+        DesiredFile file,
+        InstanceReconciler reconciler,
+        TopologyReconciler topology,
+        NamedQueueMonitor namedQueueMonitor,
+        BatchedBacklogs batchedBacklogs,
+        Clock clock) {
 
     /** The time that a program has to connect to its named queue (a queue named in the microservice's {@code env}). */
     private static final Duration CONNECT_TIMEOUT = Duration.ofMinutes(1);
 
-    private final NamedQueueReaders readers;
-    private final DesiredFile file;
-    private final InstanceReconciler reconciler;
-    private final TopologyReconciler topology;
-    private final BatchedBacklogs batchedBacklogs;
-    private final Clock clock;
-
-    public ShownInstances(
-            DesiredFile file,
-            InstanceReconciler reconciler,
-            TopologyReconciler topology,
-            NamedQueueMonitor namedQueueMonitor,
-            BatchedBacklogs batchedBacklogs,
-            Clock clock) {
-        this.batchedBacklogs = batchedBacklogs;
-        this.readers = namedQueueMonitor.readers();
-        this.file = file;
-        this.reconciler = reconciler;
-        this.topology = topology;
-        this.clock = clock;
-    }
-
     /** Returns all instances with the facts that explain their state. */
     public List<InstanceFacts> facts() {
+        NamedQueueReaders readers = namedQueueMonitor.readers();
         List<InstanceFacts> instances = reconciler.facts().stream()
                 .map(this::withBatchesCounted)
                 .map(facts -> readers.stateOf(

@@ -13,15 +13,9 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
  * Rejects requests to the controllers of this package with 503 and the leader's name while this service broker is on
  * standby, except for {@link AllowedOnStandby} handlers.
  */
-public final class StandbyInterceptor implements WebMvcConfigurer, HandlerInterceptor {
+public record StandbyInterceptor(Leadership leadership) implements WebMvcConfigurer, HandlerInterceptor {
 
     private static final String API_PACKAGE = StandbyInterceptor.class.getPackageName();
-
-    private final Leadership leadership;
-
-    public StandbyInterceptor(Leadership leadership) {
-        this.leadership = leadership;
-    }
 
     @Override
     public void addInterceptors(InterceptorRegistry registry) {

@@ -15,13 +15,7 @@ import org.springframework.web.bind.annotation.RestController;
  * deleted ("dropped"). Instances that read the microservice's queues are restarted.
  */
 @RestController
-public final class WaitingController {
-
-    private final QueueEmptier emptier;
-
-    public WaitingController(QueueEmptier emptier) {
-        this.emptier = emptier;
-    }
+public record WaitingController(QueueEmptier emptier) {
 
     /** Starts moving the kanban that wait for a microservice to {@code dead}. */
     @PostMapping("/api/services/{name}/waiting/set-aside")

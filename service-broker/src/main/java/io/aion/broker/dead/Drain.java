@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * Moves the remaining kanban (messages) of a removed service or device to the dead-letter queue {@code dead} or to
  * another service, at an operator's request.
  */
-public final class Drain {
+public record Drain(TopologyReconciler topology, KanbanMover mover, Clock clock) {
 
     private static final Logger log = LoggerFactory.getLogger(Drain.class);
 
@@ -31,16 +31,6 @@ public final class Drain {
      * 10 s. aionctl repeats the request as long as there is progress.
      */
     private static final Duration MOVE_TIME_LIMIT = Duration.ofSeconds(2);
-
-    private final TopologyReconciler topology;
-    private final KanbanMover mover;
-    private final Clock clock;
-
-    public Drain(TopologyReconciler topology, KanbanMover mover, Clock clock) {
-        this.topology = topology;
-        this.mover = mover;
-        this.clock = clock;
-    }
 
     /**
      * The result of draining one queue.

@@ -9,35 +9,20 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Explains why the instances of a microservice are not running. Explaining has no side effects. */
-public final class Explainer {
-
-    private final Supplier<List<InstanceFacts>> instances;
-    private final Function<String, RabbitFacts> rabbitFacts;
-    private final CauseSource platform;
-    private final Supplier<String> diskProblem;
-    private final Clock clock;
-
-    /**
-     * Creates the explainer.
-     *
-     * @param instances supplies the instances in services.yml, and removed ones that still run or have kanban
-     * @param rabbitFacts returns the state of RabbitMQ and of the given queue
-     * @param platform the platform on which instances run
-     * @param diskProblem supplies a message while AION's disk is read-only, and an empty string otherwise
-     */
-    public Explainer(
-            Supplier<List<InstanceFacts>> instances,
-            Function<String, RabbitFacts> rabbitFacts,
-            CauseSource platform,
-            Supplier<String> diskProblem,
-            Clock clock) {
-        this.instances = instances;
-        this.rabbitFacts = rabbitFacts;
-        this.platform = platform;
-        this.diskProblem = diskProblem;
-        this.clock = clock;
-    }
+/**
+ * Explains why the instances of a microservice are not running. Explaining has no side effects.
+ *
+ * @param instances supplies the instances in services.yml, and removed ones that still run or have kanban
+ * @param rabbitFacts returns the state of RabbitMQ and of the given queue
+ * @param platform the platform on which instances run
+ * @param diskProblem supplies a message while AION's disk is read-only, and an empty string otherwise
+ */
+public record Explainer(
+        Supplier<List<InstanceFacts>> instances,
+        Function<String, RabbitFacts> rabbitFacts,
+        CauseSource platform,
+        Supplier<String> diskProblem,
+        Clock clock) {
 
     /** Explains all instances of a microservice. Returns empty if it has none. */
     public Optional<Explanation> explain(String service) {

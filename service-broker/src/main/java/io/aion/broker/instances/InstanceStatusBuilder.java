@@ -9,42 +9,20 @@ import java.util.OptionalLong;
 /**
  * Builds the status of one microservice instance that services.yml defines. An instance may run as several concurrent
  * copies. The result has an entry for each live copy, or a single entry that explains why none runs.
+ *
+ * @param plannerState the instance's history from earlier plans, such as its failures and its last exit
+ * @param evaluating whether the planner has yet to decide if the last run acknowledged a kanban, and so succeeded
  */
-final class InstanceStatusBuilder {
-
-    private final DesiredInstance desired;
-    private final ObservedInstance observed;
-    private final List<Run> liveRuns;
-    private final Backlog backlog;
-    /** The instance's history from earlier plans, such as its failures and its last exit. */
-    private final InstancePlannerState plannerState;
-    /** Whether the planner has yet to decide if the last run acknowledged a kanban, and so succeeded. */
-    private final boolean evaluating;
-
-    private final InstanceLimits limits;
-    private final Instant now;
-    private final WakeUpTracker wakeUp;
-
-    InstanceStatusBuilder(
-            DesiredInstance desired,
-            ObservedInstance observed,
-            List<Run> liveRuns,
-            Backlog backlog,
-            InstancePlannerState plannerState,
-            boolean evaluating,
-            InstanceLimits limits,
-            Instant now,
-            WakeUpTracker wakeUp) {
-        this.desired = desired;
-        this.observed = observed;
-        this.liveRuns = liveRuns;
-        this.backlog = backlog;
-        this.plannerState = plannerState;
-        this.evaluating = evaluating;
-        this.limits = limits;
-        this.now = now;
-        this.wakeUp = wakeUp;
-    }
+record InstanceStatusBuilder(
+        DesiredInstance desired,
+        ObservedInstance observed,
+        List<Run> liveRuns,
+        Backlog backlog,
+        InstancePlannerState plannerState,
+        boolean evaluating,
+        InstanceLimits limits,
+        Instant now,
+        WakeUpTracker wakeUp) {
 
     List<InstanceStatus> build() {
         if (liveRuns.isEmpty() && desired.launch() instanceof Launchable.Hosted) {

@@ -20,29 +20,13 @@ import java.util.Optional;
  * <p>An inspection counts as a delivery, so it is the last resort. The caller performs the inspection, which the
  * verdict {@code Undecided} requests.
  */
-final class RunEvaluator {
-
-    private final DesiredInstance desired;
-    private final Backlog backlog;
-    private final Optional<HeadInspection> inspection;
-    private final boolean otherCopiesRunning;
-    private final InstanceLimits limits;
-    private final Instant now;
-
-    RunEvaluator(
-            DesiredInstance desired,
-            Backlog backlog,
-            Optional<HeadInspection> inspection,
-            boolean otherCopiesRunning,
-            InstanceLimits limits,
-            Instant now) {
-        this.desired = desired;
-        this.backlog = backlog;
-        this.inspection = inspection;
-        this.otherCopiesRunning = otherCopiesRunning;
-        this.limits = limits;
-        this.now = now;
-    }
+record RunEvaluator(
+        DesiredInstance desired,
+        Backlog backlog,
+        Optional<HeadInspection> inspection,
+        boolean otherCopiesRunning,
+        InstanceLimits limits,
+        Instant now) {
 
     RunVerdict evaluate(Run run, Exit exit, InstancePlannerState plannerState) {
         return switch (backlog) {

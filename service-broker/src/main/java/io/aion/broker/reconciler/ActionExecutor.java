@@ -13,17 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Carries out, in order, the planned actions that bring the running instances in line with services.yml. */
-final class ActionExecutor {
+record ActionExecutor(InstanceRuntime runtime, InstanceQueues queues) {
 
     private static final Logger LOG = LoggerFactory.getLogger(ActionExecutor.class);
-
-    private final InstanceRuntime runtime;
-    private final InstanceQueues queues;
-
-    ActionExecutor(InstanceRuntime runtime, InstanceQueues queues) {
-        this.runtime = runtime;
-        this.queues = queues;
-    }
 
     /**
      * Executes the actions. Returns the results of the actions that inspect the first kanban in an instance's queue.

@@ -51,15 +51,10 @@ import org.springframework.web.bind.annotation.RestController;
  * of it. A rule with {@code limits} has one alarm per machine, tag (a measured value) and level.
  */
 @RestController
-public final class AlarmController {
+public record AlarmController(RuleHost rules, ServicesView servicesView, DirectSender sender, LiveBoard board) {
 
     private static final int MAX_TEXT_LENGTH = 256;
     private static final List<String> STATES_IN_LIST_ORDER = List.of("raised", "cleared", "shelved");
-
-    private final RuleHost rules;
-    private final ServicesView servicesView;
-    private final DirectSender sender;
-    private final LiveBoard board;
 
     /**
      * An alarm in the alarm list.
@@ -130,13 +125,6 @@ public final class AlarmController {
      * @param changed the event time of the last kanban that changed a field
      */
     public record KeptEntry(int number, Map<String, Object> by, Map<String, @Nullable Object> fields, String changed) {}
-
-    public AlarmController(RuleHost rules, ServicesView servicesView, DirectSender sender, LiveBoard board) {
-        this.rules = rules;
-        this.servicesView = servicesView;
-        this.sender = sender;
-        this.board = board;
-    }
 
     /**
      * Lists the raised alarms, oldest first. Responds with 503 if a rule's state is unknown, because an empty list

@@ -23,21 +23,9 @@ import org.springframework.web.bind.annotation.RestController;
 /** Serves the board, the live status of all instances, either as a snapshot or as an event stream. */
 @RestController
 @RequestMapping("/api/board")
-public final class BoardController {
+public record BoardController(BoardFeed feed, LiveBoard liveBoard, RuleHost rules, CoverageWatch coverageWatch) {
 
     private static final Logger LOG = LoggerFactory.getLogger(BoardController.class);
-
-    private final BoardFeed feed;
-    private final LiveBoard board;
-    private final RuleHost rules;
-    private final CoverageWatch coverageWatch;
-
-    public BoardController(BoardFeed feed, LiveBoard board, RuleHost rules, CoverageWatch coverageWatch) {
-        this.coverageWatch = coverageWatch;
-        this.rules = rules;
-        this.board = board;
-        this.feed = feed;
-    }
 
     /** Returns the current state of all instances. */
     @GetMapping(produces = MediaType.APPLICATION_JSON_VALUE)
@@ -52,7 +40,7 @@ public final class BoardController {
      */
     @GetMapping("/glance")
     public BoardState glance() {
-        return board.snapshot();
+        return liveBoard.snapshot();
     }
 
     /**
@@ -63,7 +51,7 @@ public final class BoardController {
     @GetMapping("/stuck")
     public List<StuckQueue> stuck() {
         return coverageWatch.withCoverageProblems(
-                rules.troubles(board.stuckQueues()).asStuckQueues());
+                rules.troubles(liveBoard.stuckQueues()).asStuckQueues());
     }
 
     /**
@@ -92,7 +80,7 @@ public final class BoardController {
     /** Returns only the board's cycle statistics. It causes no extra queries to RabbitMQ. */
     @GetMapping("/cycles")
     public List<CycleState> cycles() {
-        return board.cycles();
+        return liveBoard.cycles();
     }
 
     /** Streams the board as server-sent events. Each event contains the whole board, so a missed event does no harm. */

@@ -10,13 +10,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** Serves the history of the board, which is the live status of all instances. */
 @RestController
-public final class HistoryController {
-
-    private final BoardHistory history;
-
-    public HistoryController(BoardHistory history) {
-        this.history = history;
-    }
+public record HistoryController(BoardHistory history) {
 
     /**
      * Returns the counts of the last 24 hours.

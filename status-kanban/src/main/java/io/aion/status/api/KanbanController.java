@@ -22,17 +22,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** Sends a kanban from an HTTP request directly to a microservice. */
 @RestController
-public final class KanbanController {
-
-    private final DirectSender sender;
-    private final ServicesView servicesView;
-    private final LiveBoard board;
-
-    public KanbanController(DirectSender sender, ServicesView servicesView, LiveBoard board) {
-        this.board = board;
-        this.sender = sender;
-        this.servicesView = servicesView;
-    }
+public record KanbanController(DirectSender sender, ServicesView servicesView, LiveBoard board) {
 
     /**
      * Sends the kanban in the request body to an instance. Responds with {@code {"id", "flow"}} once RabbitMQ has

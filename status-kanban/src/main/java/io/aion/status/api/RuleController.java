@@ -18,17 +18,7 @@ import org.springframework.web.bind.annotation.RestController;
  * runs inside this process.
  */
 @RestController
-public final class RuleController {
-
-    private final RuleHost rules;
-    private final LiveBoard board;
-    private final SnapshotScheduler snapshots;
-
-    public RuleController(RuleHost rules, LiveBoard board, SnapshotScheduler snapshots) {
-        this.rules = rules;
-        this.board = board;
-        this.snapshots = snapshots;
-    }
+public record RuleController(RuleHost rules, LiveBoard board, SnapshotScheduler snapshots) {
 
     /** Lists the rules that currently can't evaluate their input, with the cause. These rules may miss alarms. */
     @GetMapping("/api/board/rules/trouble")

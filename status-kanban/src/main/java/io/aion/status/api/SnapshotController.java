@@ -14,13 +14,7 @@ import org.springframework.web.bind.annotation.RestController;
  * built-in microservice that runs inside this process.
  */
 @RestController
-public final class SnapshotController {
-
-    private final SnapshotStore store;
-
-    public SnapshotController(SnapshotStore store) {
-        this.store = store;
-    }
+public record SnapshotController(SnapshotStore store) {
 
     /** Lists the stored snapshots of the rules' state, oldest first. */
     @GetMapping("/api/board/snapshots")

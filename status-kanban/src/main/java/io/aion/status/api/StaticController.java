@@ -34,20 +34,12 @@ import org.springframework.web.bind.annotation.RestController;
  */
 @RestController
 @RequestMapping("/api/static/{topic}")
-public final class StaticController {
+public record StaticController(StaticStore store, StaticTopics topics) {
 
     private static final Logger LOG = LoggerFactory.getLogger(StaticController.class);
     private static final int MAX_TOPIC_BYTES = 255;
     private static final int MAX_PAGE_SIZE = 1_000;
     private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(10);
-
-    private final StaticStore store;
-    private final StaticTopics topics;
-
-    public StaticController(StaticStore store, StaticTopics topics) {
-        this.store = store;
-        this.topics = topics;
-    }
 
     /**
      * Returns a page of static kanban as {@code [{"id": ..., "kanban": {...}}]}. Pass the last ID as {@code after} to

@@ -20,7 +20,7 @@ import org.springframework.web.bind.annotation.RestController;
  * kanban that mention a person, or those that refer to a microservice's files within a time range.
  */
 @RestController
-public final class StaticErasureController {
+public record StaticErasureController(StaticStore store) {
 
     /** The maximum number of kanban that one call erases. The next call continues with the rest. */
     private static final int MAX_ERASED_PER_CALL = 1_000;
@@ -29,12 +29,6 @@ public final class StaticErasureController {
      * microservice owns a static kanban.
      */
     private static final Pattern DATA_DIRECTORY = Pattern.compile("(?:^|/)Data/([^/]+)_[0-9]+(?:/|$)");
-
-    private final StaticStore store;
-
-    public StaticErasureController(StaticStore store) {
-        this.store = store;
-    }
 
     /**
      * Erases the matching static kanban and returns their files. A dry run returns the files too, so that the caller

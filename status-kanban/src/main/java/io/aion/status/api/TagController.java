@@ -24,12 +24,9 @@ import org.springframework.web.bind.annotation.RestController;
  * {@code services.yml} and the lists that it names.
  */
 @RestController
-public final class TagController {
+public record TagController(RuleHost rules, ServicesView servicesView) {
 
     private static final Duration MAX_SILENCE = Duration.ofDays(7);
-
-    private final RuleHost rules;
-    private final ServicesView servicesView;
 
     /**
      * The information that a trend chart needs in addition to the values.
@@ -58,11 +55,6 @@ public final class TagController {
             @Nullable Double low,
             @Nullable Double high,
             String level) {}
-
-    TagController(RuleHost rules, ServicesView servicesView) {
-        this.rules = rules;
-        this.servicesView = servicesView;
-    }
 
     /** Returns the limits and units of one machine's tags. */
     @GetMapping("/api/board/tags/{service}")

@@ -11,7 +11,7 @@ import org.springframework.data.redis.serializer.RedisSerializer;
  * Reads the newest video frame that an instance of the built-in {@code browser} connector has written to Redis (see its
  * {@code live.py}). Redis is the only storage that both sides can reach, including on Kubernetes.
  */
-public final class LiveFrames {
+public record LiveFrames(StringRedisTemplate redis) {
 
     /**
      * The polling interval. A blocking command is not an option: a few viewers would then occupy all pooled Redis
@@ -31,12 +31,6 @@ public final class LiveFrames {
             if redis.call('TTL', KEYS[2]) < 3 then redis.call('SET', KEYS[2], '', 'EX', 5) end
             if redis.call('GETRANGE', KEYS[1], 0, 35) ~= ARGV[1] then return redis.call('GET', KEYS[1]) end
             """, byte[].class);
-
-    private final StringRedisTemplate redis;
-
-    public LiveFrames(StringRedisTemplate redis) {
-        this.redis = redis;
-    }
 
     /**
      * Waits up to about a second for a new frame.

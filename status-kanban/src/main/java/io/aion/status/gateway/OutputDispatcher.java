@@ -19,25 +19,10 @@ import java.util.concurrent.CompletableFuture;
  * Dispatches a kanban that a microservice sends over gRPC. The kanban is routed to the next services, treated as a
  * terminate request, or moved to the queue for unrouted kanban.
  */
-public final class OutputDispatcher {
+public record OutputDispatcher(
+        GatewayInstances instances, UnlistedSenders unlistedSenders, ServicesView services, GatewaySettings settings) {
 
     private static final CompletableFuture<Void> COMPLETED = CompletableFuture.completedFuture(null);
-
-    private final GatewayInstances instances;
-    private final UnlistedSenders unlistedSenders;
-    private final ServicesView services;
-    private final GatewaySettings settings;
-
-    public OutputDispatcher(
-            GatewayInstances instances,
-            UnlistedSenders unlistedSenders,
-            ServicesView services,
-            GatewaySettings settings) {
-        this.instances = instances;
-        this.unlistedSenders = unlistedSenders;
-        this.services = services;
-        this.settings = settings;
-    }
 
     /**
      * Dispatches a kanban. Any exception can be mapped with {@link GrpcStatuses}.

@@ -38,18 +38,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Rules are processing steps built into AION. A rule runs unless the test supplies its output. A user's program runs
  * only if an expectation depends on it.
  */
-public final class TestRun {
-
-    private final TestCase test;
-    private final Wiring wiring;
-    private final ProgramManager programs;
-
-    /** Prepares the test without running it. */
-    public TestRun(TestCase test, Wiring wiring, ProgramManager programs) {
-        this.test = test;
-        this.wiring = wiring;
-        this.programs = programs;
-    }
+public record TestRun(TestCase test, Wiring wiring, ProgramManager programs) {
 
     /** Runs the test, and returns the evaluator that holds its failures and warnings. */
     public TestEvaluator run() {

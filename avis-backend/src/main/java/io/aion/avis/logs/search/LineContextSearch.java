@@ -19,17 +19,9 @@ import org.springframework.dao.DataAccessException;
  * <p>Lines are stored in blocks, each a compressed run of one service's lines. The <em>hit</em> is the line whose
  * context is requested.
  */
-public final class LineContextSearch {
+public record LineContextSearch(BlockIndex index, LogStore store) {
 
     private static final Pattern PAGE_TOKEN = Pattern.compile("(older|newer)-(.+)");
-
-    private final BlockIndex index;
-    private final LogStore store;
-
-    public LineContextSearch(BlockIndex index, LogStore store) {
-        this.index = index;
-        this.store = store;
-    }
 
     /** The lines on one side of the hit, oldest first. {@code isComplete} means that this side has no further lines. */
     private record ContextSide(List<StoredLine> lines, boolean isComplete) {}

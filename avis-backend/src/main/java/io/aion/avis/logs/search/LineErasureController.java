@@ -23,22 +23,15 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Erases the log lines that contain a person's ID, or that a microservice wrote in a time range. */
+/**
+ * Erases the log lines that contain a person's ID, or that a microservice wrote in a time range.
+ *
+ * @param copyHolders the other components that keep log text
+ */
 @RestController
-public final class LineErasureController {
+public record LineErasureController(LogWriter writer, LineErasure erasure, List<LineCopyHolder> copyHolders) {
 
     private static final Logger LOG = LoggerFactory.getLogger(LineErasureController.class);
-
-    private final LogWriter writer;
-    private final LineErasure erasure;
-    private final List<LineCopyHolder> copyHolders;
-
-    /** Creates the controller. {@code copyHolders} are the other components that keep log text. */
-    public LineErasureController(LogWriter writer, LineErasure erasure, List<LineCopyHolder> copyHolders) {
-        this.writer = writer;
-        this.erasure = erasure;
-        this.copyHolders = copyHolders;
-    }
 
     /** Erases the matching log lines, and responds when it has finished. Searching all lines can take a while. */
     @PostMapping(ErasureCriteria.LOG_LINES_PATH)

@@ -14,18 +14,10 @@ import java.util.PriorityQueue;
 import org.springframework.dao.DataAccessException;
 
 /** Searches the stored log lines. */
-public final class LogSearch {
+public record LogSearch(BlockIndex index, LogStore store) {
 
     /** The time limit per page, which bounds latency and CPU use. The search continues with the next page. */
     private static final long TIME_LIMIT_NANOS = Duration.ofSeconds(2).toNanos();
-
-    private final BlockIndex index;
-    private final LogStore store;
-
-    public LogSearch(BlockIndex index, LogStore store) {
-        this.index = index;
-        this.store = store;
-    }
 
     /**
      * Returns the newest matching lines, newest first. Lines are stored in blocks, one service per block. Blocks of

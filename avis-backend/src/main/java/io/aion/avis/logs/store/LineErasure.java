@@ -23,23 +23,13 @@ import org.springframework.dao.DataAccessException;
  * <p>Each erased line is replaced with a placeholder, so a block's line count never changes. This matters because the
  * count and the lines are stored in separate documents, and a crash may occur between writing the two.
  */
-public final class LineErasure {
+public record LineErasure(LogStore store, BlockIndex index, LogWriter writer) {
 
     /** The text that replaces an erased line. */
     public static final String PLACEHOLDER = "(erased)";
 
     /** Long enough to rewrite thousands of blocks. */
     private static final long TIMEOUT_MINUTES = 5;
-
-    private final LogStore store;
-    private final BlockIndex index;
-    private final LogWriter writer;
-
-    public LineErasure(LogStore store, BlockIndex index, LogWriter writer) {
-        this.store = store;
-        this.index = index;
-        this.writer = writer;
-    }
 
     /**
      * Erases the matching lines, or only counts them in a dry run.

@@ -24,16 +24,13 @@ import java.util.regex.Pattern;
  * so the same id addresses both. Merged groups remain separate objects. Their {@link MessageGroup#displayId()}
  * identifies the group that represents them all.
  */
-public final class PickChanges {
+public record PickChanges(Collection<ServicePicks> services, int maxGroupsPerService) {
 
     /** Matches a group's id in the API: the hash of the service's name, a dash, and the group's number. */
     private static final Pattern GROUP_ID = Pattern.compile("([0-9a-f]{1,16})-([0-9]{1,9})");
 
     /** The longest delay before a line is grouped. An incomplete stack trace is held back for this long. */
     private static final long MAX_GROUPING_DELAY_MILLIS = 10_000;
-
-    private final Collection<ServicePicks> services;
-    private final int maxGroupsPerService;
 
     /** Rejects a change. The message is shown to the user. */
     public static final class InvalidPickChangeException extends Exception {
@@ -43,11 +40,6 @@ public final class PickChanges {
     }
 
     private record GroupRef(ServicePicks service, MessageGroup group) {}
-
-    PickChanges(Collection<ServicePicks> services, int maxGroupsPerService) {
-        this.services = services;
-        this.maxGroupsPerService = maxGroupsPerService;
-    }
 
     private Optional<GroupRef> find(String id) {
         Matcher parts = GROUP_ID.matcher(id);

@@ -89,8 +89,8 @@ public final class PlantWatch implements AutoCloseable {
      * {@code machines}, an outage does not count, because the other machines may still be reachable.
      */
     static boolean disablesControls(DeviceTrouble trouble, ServicesFile file) {
-        boolean hasMachineList = file.microservice(trouble.subject()).stream()
-                .anyMatch(connector -> !connector.setting("machines").isEmpty());
+        boolean hasMachineList = file.hasMicroservice(
+                trouble.subject(), connector -> !connector.setting("machines").isEmpty());
         return trouble.figures().getOrDefault("number", 0.0) == 1
                 && (trouble.kind() == PipelineTrouble.DOWN
                         || (trouble.kind() == PipelineTrouble.OUTAGE && !hasMachineList));
@@ -99,7 +99,8 @@ public final class PlantWatch implements AutoCloseable {
     /** Returns this device's health, with its alerts most severe first. */
     public SourceHealth sources(ServicesFile file) {
         Map<String, Long> starts = mayBeOutdated() ? Map.of() : runningSince;
-        return new SourceHealth(new SourceGraph(file), troubles, starts, calls.dependencies.servicesDir());
+        return new SourceHealth(
+                new SourceGraph(file), troubles, starts, calls.dependencies().servicesDir());
     }
 
     /**

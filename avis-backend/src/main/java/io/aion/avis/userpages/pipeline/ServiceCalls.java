@@ -25,7 +25,7 @@ import tools.jackson.databind.node.ObjectNode;
  * or responds with an error status, the call throws an {@link ErrorResponseException} for the browser. Only
  * {@link #fetchFile} returns a response with an error status instead of throwing.
  */
-public final class ServiceCalls {
+public record ServiceCalls(PageDependencies dependencies) {
 
     /**
      * The maximum total size of a topic's static kanban (the values stored under that topic). The size is limited
@@ -42,12 +42,6 @@ public final class ServiceCalls {
     private static final byte[] NO_BODY = {};
     private static final String STATUS_KANBAN = "status-kanban";
     private static final String SERVICE_BROKER = "service-broker";
-
-    final PageDependencies dependencies;
-
-    public ServiceCalls(PageDependencies dependencies) {
-        this.dependencies = dependencies;
-    }
 
     /** Sends a kanban, waits for RabbitMQ's confirm, and returns the id of its flow. */
     public String send(String service, int instanceNumber, Kanban kanban) throws InterruptedException {

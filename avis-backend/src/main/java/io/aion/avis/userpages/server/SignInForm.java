@@ -24,7 +24,7 @@ import org.springframework.web.util.HtmlUtils;
  * The sign-in form of a web page that a user defines in services.yml. It is served on the page's port but sandboxed
  * into a separate origin, so that the page's scripts can't read the password.
  */
-final class SignInForm {
+record SignInForm(UserPage page, PageSignIn signIn) {
 
     /** Matches a safe return address: a path on this origin, and an optional fragment. */
     private static final Pattern RETURN_URL = Pattern.compile("(/(?!/)[!-~&&[^#\\\\]]*)(#[!-~]*)?");
@@ -77,14 +77,6 @@ final class SignInForm {
             "接続が暗号化されていません。services.yml でこのページに certificate を設定してください。",
             "<p>Nobody",
             "<p>ユーザーが未登録です。デバイスで <code>aionctl web user add NAME --role %s</code> を実行してください。</p>");
-
-    private final UserPage page;
-    private final PageSignIn signIn;
-
-    SignInForm(UserPage page, PageSignIn signIn) {
-        this.page = page;
-        this.signIn = signIn;
-    }
 
     void show(HttpServletRequest request, HttpServletResponse response, String problem) throws IOException {
         requireSignInEnabled();

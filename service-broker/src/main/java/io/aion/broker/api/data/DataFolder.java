@@ -20,23 +20,12 @@ import java.util.Set;
 /**
  * Opens files below {@code AION_HOME/Data}. Each folder is opened relative to its parent, without following symbolic
  * links. A microservice therefore can't redirect the path outside {@code Data}, even by swapping a folder concurrently.
+ *
+ * @param missingMessage the error message for a missing file
  */
-final class DataFolder {
+record DataFolder(Path root, String missingMessage) {
 
     private static final int MAX_DEPTH = 100;
-
-    private final Path root;
-    private final String missingMessage;
-
-    /**
-     * Creates the accessor.
-     *
-     * @param missingMessage the error message for a missing file
-     */
-    DataFolder(Path root, String missingMessage) {
-        this.root = root;
-        this.missingMessage = missingMessage;
-    }
 
     /** Thrown when a path does not lead to a regular file inside the folder. */
     static final class DataFileNotFoundException extends IOException {

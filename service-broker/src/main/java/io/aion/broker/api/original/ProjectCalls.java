@@ -27,23 +27,11 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * <p>aion-core's aionctl prints only the {@code message} field of a response, so that field must contain all details.
  */
-final class ProjectCalls {
-
-    private final DesiredFile file;
-    private final ProgramApplier programApplier;
-    private final OriginalWorkers workers;
-    private final Supplier<List<InstanceFacts>> instances;
-
-    ProjectCalls(
-            DesiredFile file,
-            ProgramApplier programApplier,
-            OriginalWorkers workers,
-            Supplier<List<InstanceFacts>> instances) {
-        this.file = file;
-        this.programApplier = programApplier;
-        this.workers = workers;
-        this.instances = instances;
-    }
+record ProjectCalls(
+        DesiredFile file,
+        ProgramApplier programApplier,
+        OriginalWorkers workers,
+        Supplier<List<InstanceFacts>> instances) {
 
     /** Replaces the whole services.yml with the setting. */
     Map<String, Object> apply(Map<String, Object> setting) {
