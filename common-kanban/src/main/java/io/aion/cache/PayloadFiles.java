@@ -24,22 +24,13 @@ import java.util.stream.Stream;
  * <p>A payload is the binary attachment of a kanban (message), such as a camera frame. The kanban carries only a
  * {@link PayloadReference}. The reference has the payload's key and its number of readers. Its method {@code of()}
  * returns the owner, which is the instance that wrote the payload.
+ *
+ * @param dataFolder the folder {@code AION_HOME/Data}
  */
-final class PayloadFiles {
+record PayloadFiles(Path dataFolder) {
 
     /** The maximum size of one read or write, because Java copies the data through a native buffer of the same size. */
     private static final int CHUNK_BYTES = 1024 * 1024;
-
-    private final Path dataFolder;
-
-    /**
-     * Creates a store.
-     *
-     * @param dataFolder the folder {@code AION_HOME/Data}
-     */
-    PayloadFiles(Path dataFolder) {
-        this.dataFolder = dataFolder;
-    }
 
     Path file(PayloadReference reference) {
         return folder(reference.of()).resolve(reference.key());

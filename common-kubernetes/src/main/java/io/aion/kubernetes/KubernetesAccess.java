@@ -9,22 +9,13 @@ import io.fabric8.kubernetes.client.okhttp.OkHttpClientFactory;
 import java.time.Duration;
 
 /** Holds the Kubernetes client of this process and the namespace in which it works. */
-public final class KubernetesAccess implements AutoCloseable {
+public record KubernetesAccess(KubernetesClient client, String namespace) implements AutoCloseable {
 
     /**
      * A connection or watch is closed if a ping gets no answer before the next one is due. An API server that has lost
      * its power is thus replaced within 6 s, before a Lease can expire.
      */
     private static final Duration PING_INTERVAL = Duration.ofSeconds(3);
-
-    private final KubernetesClient client;
-    private final String namespace;
-
-    /** Wraps an existing client. */
-    public KubernetesAccess(KubernetesClient client, String namespace) {
-        this.client = client;
-        this.namespace = namespace;
-    }
 
     /**
      * Creates the client without sending a request.
@@ -63,16 +54,6 @@ public final class KubernetesAccess implements AutoCloseable {
                         .withConfig(config)
                         .build(),
                 effectiveNamespace);
-    }
-
-    /** Returns the namespace in which AION runs. */
-    public String namespace() {
-        return namespace;
-    }
-
-    /** Returns the client, which is closed together with this object. */
-    public KubernetesClient client() {
-        return client;
     }
 
     /**

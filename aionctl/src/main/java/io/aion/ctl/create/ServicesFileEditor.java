@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Adds a new microservice's entry to the services.yml in a folder. */
-final class ServicesFileEditor {
+record ServicesFileEditor(Path file, Optional<byte[]> content, ParsedServices parsed) {
 
     /**
      * The services.yml line that starts a microservice together with AION. Without the line, the microservice's first
@@ -24,28 +24,14 @@ final class ServicesFileEditor {
      */
     private static final String STARTUP_LINE = "  startup: yes";
 
-    private final Path file;
-    private final Optional<byte[]> content;
-    private final ParsedServices parsed;
-
-    private ServicesFileEditor(Path file, Optional<byte[]> content) {
-        this.file = file;
-        this.content = content;
-        this.parsed = ServicesParser.parseAccepted(
-                content.orElse("microservices: {}\n".getBytes(StandardCharsets.UTF_8)), file.toString());
-    }
-
     /** Reads services.yml or else project.yml, in the same order as AION. Neither needs to exist. */
     static ServicesFileEditor read(Path folder) throws IOException {
         Path services = folder.resolve("services.yml");
         Path project = folder.resolve("project.yml");
         Path file = !Files.exists(services) && Files.exists(project) ? project : services;
-        return new ServicesFileEditor(
-                file, Files.exists(file) ? Optional.of(Files.readAllBytes(file)) : Optional.empty());
-    }
-
-    Path file() {
-        return file;
+        Optional<byte[]> content = Files.exists(file) ? Optional.of(Files.readAllBytes(file)) : Optional.empty();
+        byte[] text = content.orElse("microservices: {}\n".getBytes(StandardCharsets.UTF_8));
+        return new ServicesFileEditor(file, content, ServicesParser.parseAccepted(text, file.toString()));
     }
 
     /** Returns the errors that prevent adding a microservice with this name. */

@@ -11,21 +11,12 @@ import org.slf4j.LoggerFactory;
 /**
  * Records in a file which kanban is in the handler, so that the next process knows which kanban crashed the previous
  * process. Only redelivered kanban get such a mark, so a first delivery costs nothing.
+ *
+ * @param folder created on demand; null disables the marks
  */
-final class CrashMarks {
+record CrashMarks(@Nullable Path folder) {
 
     private static final Logger LOG = LoggerFactory.getLogger(CrashMarks.class);
-
-    private final @Nullable Path folder;
-
-    /**
-     * Creates an instance.
-     *
-     * @param folder created on demand; null disables the marks
-     */
-    CrashMarks(@Nullable Path folder) {
-        this.folder = folder;
-    }
 
     /**
      * Marks a redelivered kanban, and returns how many processes have died while handling it. The count includes the

@@ -14,14 +14,7 @@ import java.util.List;
  * Derives the instance number, target and {@link Trail} of a handler's output. The trail holds the output's ID, origin
  * and timing. Uses no clock and no I/O.
  */
-public final class KanbanOutputs {
-
-    private final ReceiverSettings settings;
-
-    /** Creates an instance for the receiver with these settings. */
-    public KanbanOutputs(ReceiverSettings settings) {
-        this.settings = settings;
-    }
+public record KanbanOutputs(ReceiverSettings settings) {
 
     /**
      * Validates an output, and returns it as it would be sent. Throws {@link KanbanRefused} for an invalid instance

@@ -11,7 +11,6 @@ import io.aion.sweeper.sweep.Sweeper;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -21,20 +20,12 @@ import tools.jackson.databind.JsonNode;
 
 /** Implements the HTTP API of the data-sweeper of aion-core, the original AION. */
 @RestController
-public final class OriginalController {
+public record OriginalController(AionHome home, Sweeper sweeper) {
 
     /** The path of the only endpoint. */
     public static final String PATH = "/sweeper";
 
     private static final String EXTENSIONS_KEY = "exclude_file_extensions";
-
-    private final Path home;
-    private final Sweeper sweeper;
-
-    public OriginalController(AionHome home, Sweeper sweeper) {
-        this.home = home.root();
-        this.sweeper = sweeper;
-    }
 
     /** Deletes the files in a folder, and responds when the deletion is complete. */
     @PostMapping(PATH)
@@ -52,7 +43,7 @@ public final class OriginalController {
     private String parseFolder(JsonNode body) throws IOException {
         String path = body.path("dir_path").asString("");
         try {
-            String folder = HomePath.normalize(home, path);
+            String folder = HomePath.normalize(home.root(), path);
             if (folder.equals(RuleScope.DATA) || folder.startsWith(RuleScope.DATA + "/")) {
                 return folder;
             }
@@ -60,7 +51,7 @@ public final class OriginalController {
             // An invalid path is rejected below, like a path outside Data.
         }
         throw ProblemException.badRequest(
-                "'dir_path' must be " + home.resolve(RuleScope.DATA) + " or a folder in it, not '" + path + "'");
+                "'dir_path' must be " + home.root().resolve(RuleScope.DATA) + " or a folder in it, not '" + path + "'");
     }
 
     private static List<String> parseStrings(JsonNode body, String key) {

@@ -16,8 +16,10 @@ import java.nio.file.Path;
  *
  * <p>An {@code index} selects an entry of the current batch. Each thread has its own buffers, selected by the thread's
  * number. The thread that walks the tree has the number 0.
+ *
+ * @param buffers this folder's native buffers, with the names and attributes of the current batch
  */
-final class LinuxFolder implements OpenFolder {
+record LinuxFolder(NativeBufferPool bufferPool, FolderBuffers buffers, int fd, boolean isRoot) implements OpenFolder {
 
     // Field offsets in struct linux_dirent64.
     private static final int D_RECLEN = 16;
@@ -48,20 +50,6 @@ final class LinuxFolder implements OpenFolder {
     private static final int AT_SYMLINK_NOFOLLOW = 0x100;
     private static final int AT_EMPTY_PATH = 0x1000;
     private static final int AT_FDCWD = -100;
-
-    private final NativeBufferPool bufferPool;
-    /** This folder's native buffers, with the names and attributes of the current batch. */
-    private final FolderBuffers buffers;
-
-    private final int fd;
-    private final boolean isRoot;
-
-    private LinuxFolder(NativeBufferPool bufferPool, FolderBuffers buffers, int fd, boolean isRoot) {
-        this.bufferPool = bufferPool;
-        this.buffers = buffers;
-        this.fd = fd;
-        this.isRoot = isRoot;
-    }
 
     static LinuxFolder of(Path path) throws IOException {
         NativeBufferPool bufferPool = new NativeBufferPool();

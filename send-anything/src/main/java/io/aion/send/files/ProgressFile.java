@@ -16,29 +16,17 @@ import java.util.UUID;
  *
  * <p>The file holds six longs: the fingerprint, the two halves of the boot ID, the number of written chunks, the number
  * of synced chunks, and a flag that is 1 once the transfer is complete.
+ *
+ * @param rebootMarker a marker file that records a reboot during the transfer. After a reboot, any unsynced chunk may
+ *     or may not have survived on disk. /
  */
-final class ProgressFile implements AutoCloseable {
+record ProgressFile(FileChannel file, ByteBuffer fields, Path rebootMarker) implements AutoCloseable {
 
     private static final Path BOOT_ID_FILE = Path.of("/proc/sys/kernel/random/boot_id");
     private static final int WRITTEN_OFFSET = 3 * Long.BYTES;
     private static final int SYNCED_OFFSET = WRITTEN_OFFSET + Long.BYTES;
     private static final int COMPLETE_OFFSET = SYNCED_OFFSET + Long.BYTES;
     private static final int FILE_BYTES = COMPLETE_OFFSET + Long.BYTES;
-
-    private final FileChannel file;
-    private final ByteBuffer fields;
-
-    /**
-     * A marker file that records a reboot during the transfer. After a reboot, any unsynced chunk may or may not have
-     * survived on disk.
-     */
-    private final Path rebootMarker;
-
-    private ProgressFile(FileChannel file, ByteBuffer fields, Path rebootMarker) {
-        this.rebootMarker = rebootMarker;
-        this.file = file;
-        this.fields = fields;
-    }
 
     /**
      * Opens or creates the file.

@@ -26,7 +26,13 @@ import java.util.List;
 import java.util.Map;
 
 /** The entry point of this module. Creates the runtime and the leader election, which share one Kubernetes client. */
-public final class KubernetesModule implements KubernetesSupport {
+public record KubernetesModule(
+        KubernetesAccess access,
+        ServiceBrokerProperties.Kubernetes settings,
+        PodSettings podSettings,
+        ServiceBrokerProperties.LeaderElection electionSettings,
+        Clock clock)
+        implements KubernetesSupport {
 
     /**
      * The timeout of each diagnostic request. Explaining why an instance is not running takes several requests, and
@@ -39,30 +45,17 @@ public final class KubernetesModule implements KubernetesSupport {
 
         @Override
         public KubernetesSupport open(ServiceBrokerProperties properties, Clock clock) throws IOException {
-            return new KubernetesModule(properties.kubernetes(), properties.leaderElection(), clock);
+            ServiceBrokerProperties.Kubernetes settings = properties.kubernetes();
+            // firstPause, the delay before the first retry of a request, also serves as the reconnect delay of watches.
+            KubernetesAccess access =
+                    KubernetesAccess.open(settings.namespace(), settings.requestTimeout(), settings.firstPause());
+            return new KubernetesModule(
+                    access,
+                    settings,
+                    readPodSettings(settings, access.namespace()),
+                    properties.leaderElection(),
+                    clock);
         }
-    }
-
-    private final KubernetesAccess access;
-    private final ServiceBrokerProperties.Kubernetes settings;
-    private final PodSettings podSettings;
-    private final ServiceBrokerProperties.LeaderElection electionSettings;
-    private final EndpointDescriber endpoints;
-    private final Clock clock;
-
-    private KubernetesModule(
-            ServiceBrokerProperties.Kubernetes properties,
-            ServiceBrokerProperties.LeaderElection electionSettings,
-            Clock clock)
-            throws IOException {
-        // firstPause, the delay before the first retry of a request, also serves as the reconnect delay of watches.
-        this.access =
-                KubernetesAccess.open(properties.namespace(), properties.requestTimeout(), properties.firstPause());
-        this.settings = properties;
-        this.podSettings = podSettings(properties, access.namespace());
-        this.endpoints = new EndpointDescriber(access.namespace(), properties.nodeAddress());
-        this.electionSettings = electionSettings;
-        this.clock = clock;
     }
 
     @Override
@@ -104,6 +97,7 @@ public final class KubernetesModule implements KubernetesSupport {
 
     @Override
     public PublishedPorts publishPorts(DesiredState desiredState, Leadership leadership) {
+        EndpointDescriber endpoints = new EndpointDescriber(access.namespace(), settings.nodeAddress());
         return PageServices.start(access.client(), endpoints, desiredState, leadership::isLeader);
     }
 
@@ -132,7 +126,7 @@ public final class KubernetesModule implements KubernetesSupport {
         access.close();
     }
 
-    private static PodSettings podSettings(ServiceBrokerProperties.Kubernetes properties, String namespace)
+    private static PodSettings readPodSettings(ServiceBrokerProperties.Kubernetes properties, String namespace)
             throws IOException {
         // ServiceBrokerProperties.Kubernetes documents these settings. claim is the volume claim with AION's folder,
         // and restricted selects the restricted security context.

@@ -16,19 +16,7 @@ import java.time.Duration;
 import java.util.List;
 
 /** Reads the log that a node keeps for a pod, with secrets masked. */
-final class PodLog implements InstanceLog {
-
-    private final String podName;
-    private final PodResource pod;
-    private final List<String> secrets;
-    private final Duration timeout;
-
-    PodLog(String podName, PodResource pod, List<String> secrets, Duration timeout) {
-        this.podName = podName;
-        this.pod = pod;
-        this.secrets = secrets;
-        this.timeout = timeout;
-    }
+record PodLog(String podName, PodResource pod, List<String> secrets, Duration timeout) implements InstanceLog {
 
     @Override
     public String sourceId() {
@@ -106,5 +94,11 @@ final class PodLog implements InstanceLog {
             buffer.rejectWrites();
             watch.close();
         }
+    }
+
+    /** Omits the secrets. */
+    @Override
+    public String toString() {
+        return "the log of " + podName;
     }
 }

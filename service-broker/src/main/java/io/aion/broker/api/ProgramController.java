@@ -30,7 +30,7 @@ import org.springframework.web.bind.annotation.RestController;
  * service, which connects the devices.
  */
 @RestController
-public final class ProgramController {
+public record ProgramController(Workers workers, ServicesDir servicesDir, AionHome home) {
 
     /**
      * The maximum chunk size. A hundred workers may download at once, and each response is copied in memory several
@@ -41,16 +41,6 @@ public final class ProgramController {
     private static final String MISSING_FILE_MESSAGE =
             "a file of this program is missing in the master's AION_HOME/programs; apply services.yml on"
                     + " the master again";
-
-    private final Workers workers;
-    private final ServicesDir servicesDir;
-    private final ProgramStore store;
-
-    public ProgramController(Workers workers, ServicesDir servicesDir, AionHome home) {
-        this.workers = workers;
-        this.servicesDir = servicesDir;
-        store = new ProgramStore(home.root());
-    }
 
     /**
      * Returns a chunk of a program version, on a master. The version must be assigned to the calling worker.
@@ -100,9 +90,9 @@ public final class ProgramController {
 
     private List<Path> resolvePaths(String id, List<Integer> indexes) throws IOException {
         if (indexes.isEmpty()) {
-            return List.of(store.manifestPath(id));
+            return List.of(store().manifestPath(id));
         }
-        List<ProgramFile> manifestFiles = store.readManifest(id)
+        List<ProgramFile> manifestFiles = store().readManifest(id)
                 .orElseThrow(() -> ProblemException.conflict(MISSING_FILE_MESSAGE))
                 .files();
         if (indexes.stream().anyMatch(index -> index == null || index < 0 || index >= manifestFiles.size())) {
@@ -111,7 +101,11 @@ public final class ProgramController {
                             + manifestFiles.size());
         }
         return indexes.stream()
-                .map(index -> store.contentPath(manifestFiles.get(index).hash()))
+                .map(index -> store().contentPath(manifestFiles.get(index).hash()))
                 .toList();
+    }
+
+    private ProgramStore store() {
+        return new ProgramStore(home.root());
     }
 }

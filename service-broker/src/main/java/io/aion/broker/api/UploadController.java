@@ -31,10 +31,12 @@ import org.springframework.web.bind.annotation.RestController;
 /**
  * Receives uploads of the files that accompany a {@code services.yml}. The files take effect only when the services.yml
  * is applied with the upload's ID.
+ *
+ * @param writable whether AION may write services.yml and its folder
  */
 @RestController
 @RequestMapping("/api/file")
-public final class UploadController {
+public record UploadController(DesiredFile file, ServicesDir servicesDir, boolean writable) {
 
     /**
      * The files that a client should upload with a services.yml.
@@ -44,23 +46,6 @@ public final class UploadController {
      *     ConfigMap
      */
     public record WantedFiles(String folder, List<String> paths) {}
-
-    private final DesiredFile file;
-    private final ServicesDir servicesDir;
-    private final boolean writable;
-    private final ProgramStore store;
-
-    /**
-     * Creates the controller.
-     *
-     * @param writable whether AION may write services.yml and its folder
-     */
-    public UploadController(DesiredFile file, ServicesDir servicesDir, boolean writable) {
-        this.file = file;
-        this.servicesDir = servicesDir;
-        this.writable = writable;
-        store = new ProgramStore(servicesDir.home());
-    }
 
     /** Returns the files that should be uploaded with the given services.yml. */
     @AllowedOnStandby
@@ -98,10 +83,10 @@ public final class UploadController {
         } catch (IOException e) {
             throw ProblemException.badRequest(String.valueOf(e.getMessage()));
         }
-        store.add(manifest);
+        store().add(manifest);
         Set<String> missingHashes = new LinkedHashSet<>();
         for (ProgramFile entry : manifest.files()) {
-            if (!store.hasContent(entry)) {
+            if (!store().hasContent(entry)) {
                 missingHashes.add(entry.hash());
             }
         }
@@ -127,14 +112,14 @@ public final class UploadController {
         if (!ProgramPins.VERSION_ID.matcher(hash).matches()) {
             throw ProblemException.badRequest("the name of an upload must be its SHA-256, in lower case");
         }
-        store.requireSpace(size - from);
-        Path partialFile = ProgramStore.partialPath(store.contentPath(hash));
+        store().requireSpace(size - from);
+        Path partialFile = ProgramStore.partialPath(store().contentPath(hash));
         if (from == 0) {
             Files.deleteIfExists(partialFile);
         }
         Files.write(partialFile, decodeBase64(piece), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         // After the last chunk, the store accepts the file only if its content matches the hash.
-        if (Files.size(partialFile) >= size && !store.verifyAndCommit(new ProgramFile("", hash, size, false))) {
+        if (Files.size(partialFile) >= size && !store().verifyAndCommit(new ProgramFile("", hash, size, false))) {
             throw ProblemException.conflict(
                     "a file changed while it was uploaded, so nothing was applied. Apply services.yml again");
         }
@@ -146,5 +131,9 @@ public final class UploadController {
         } catch (IllegalArgumentException e) {
             throw ProblemException.badRequest("the body is not Base64");
         }
+    }
+
+    private ProgramStore store() {
+        return new ProgramStore(servicesDir.home());
     }
 }

@@ -104,7 +104,7 @@ final class QueueRelay implements AutoCloseable {
         try {
             sourceConnection = connect(route.source().virtualHost());
             targetConnection = connect(route.targetHost());
-            move(openChannel(sourceConnection), openChannel(targetConnection));
+            move(BrokerConnection.requireChannel(sourceConnection), BrokerConnection.requireChannel(targetConnection));
         } catch (IOException | TimeoutException | ShutdownSignalException e) {
             if (!thread.isStopped()) {
                 warnings.warn(List.of(BrokerConnection.describe(e) + "; the messages stay in " + sourceQueue
@@ -191,12 +191,6 @@ final class QueueRelay implements AutoCloseable {
         factory.setChannelRpcTimeout((int) timeout.toMillis());
         factory.setMaxInboundMessageBodySize(MAX_BODY_BYTES);
         return factory.newConnection("aion service-broker relay");
-    }
-
-    private static Channel openChannel(Connection connection) throws IOException {
-        return connection
-                .openChannel()
-                .orElseThrow(() -> new IOException("RabbitMQ allows no more channels on this connection"));
     }
 
     private static void abort(@Nullable Connection connection) {

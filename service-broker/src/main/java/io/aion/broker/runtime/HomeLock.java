@@ -17,20 +17,10 @@ import org.jspecify.annotations.Nullable;
  * the process dies. POSIX also releases it when the process closes any other descriptor of the file, so the holder must
  * never open the file again.
  */
-final class HomeLock implements AutoCloseable {
+record HomeLock(Path home, FileChannel channel, FileLock lock) implements AutoCloseable {
 
     /** The homes that this process has locked. They are tracked so that it never opens their lock files again. */
     private static final Set<Path> LOCKED_HOMES = ConcurrentHashMap.newKeySet();
-
-    private final Path home;
-    private final FileChannel channel;
-    private final FileLock lock;
-
-    private HomeLock(Path home, FileChannel channel, FileLock lock) {
-        this.home = home;
-        this.channel = channel;
-        this.lock = lock;
-    }
 
     /**
      * Acquires the lock.

@@ -18,8 +18,12 @@ import java.util.stream.Stream;
 /**
  * Builds the process that starts a microservice instance. The program runs in a wrapper script, which records its exit
  * code. This class also sets up the session, the output file and the environment.
+ *
+ * @param script the wrapper script, from {@link #writeScript}
+ * @param setsidPath the path of the setsid program, if available
+ * @param javaHome the Java installation for microservices, if it is not inherited
  */
-final class Launcher {
+record Launcher(Path script, Optional<String> setsidPath, Optional<Path> javaHome) {
 
     /** The variables that instances inherit from AION. None of them can contain a secret of AION. */
     private static final Set<String> INHERITED_VARIABLES = Set.of(
@@ -37,23 +41,6 @@ final class Launcher {
             "SSL_CERT_FILE",
             "SSL_CERT_DIR",
             "XDG_RUNTIME_DIR");
-
-    private final Path script;
-    private final Optional<String> setsidPath;
-    private final Optional<Path> javaHome;
-
-    /**
-     * Creates the launcher and writes the wrapper script.
-     *
-     * @param runsFolder the folder for the script
-     * @param setsidPath the path of the setsid program, if available
-     * @param javaHome the Java installation for microservices, if it is not inherited
-     */
-    Launcher(Path runsFolder, Optional<String> setsidPath, Optional<Path> javaHome) throws IOException {
-        this.script = writeScript(runsFolder);
-        this.setsidPath = setsidPath;
-        this.javaHome = javaHome;
-    }
 
     /** Finds a program on this process's {@code PATH}. */
     static Optional<String> findOnPath(String program) {
@@ -98,7 +85,8 @@ final class Launcher {
         return builder;
     }
 
-    private static Path writeScript(Path runsFolder) throws IOException {
+    /** Writes the wrapper script into a folder, and returns its path. */
+    static Path writeScript(Path runsFolder) throws IOException {
         try (InputStream in = LocalRuntime.class.getResourceAsStream("launch.sh")) {
             if (in == null) {
                 throw new IOException("launch.sh is missing in this build of AION");

@@ -62,7 +62,7 @@ public final class LocalRuntime implements InstanceRuntime {
         this.runsFolder = settings.home().resolve("run");
         Files.createDirectories(runsFolder);
         this.leftoverFolders = new LeftoverRunFolders(runsFolder);
-        this.launcher = new Launcher(runsFolder, setsidPath, settings.javaHome());
+        this.launcher = new Launcher(Launcher.writeScript(runsFolder), setsidPath, settings.javaHome());
         adoptRuns();
         housekeeping.repeat(settings.rotationCheckInterval(), this::rotateOutputs);
         HangWatch hangWatch = new HangWatch(new Notices(new AionHome(settings.home())));

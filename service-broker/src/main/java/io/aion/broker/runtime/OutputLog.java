@@ -23,30 +23,18 @@ import java.util.function.Supplier;
  * The output files of a local instance. The process keeps {@code output.log} open, so the file is rotated by copying
  * and truncating it; {@code output.log.1} is the newest copy. Output is lost if it is written in the microseconds
  * between the two steps, or faster than it can be copied.
+ *
+ * @param secrets called on each read, because the next run may have other secrets
  */
-public final class OutputLog implements InstanceLog {
+record OutputLog(Path folder, Supplier<List<String>> secrets) implements InstanceLog {
 
     private static final String FILE_NAME = "output.log";
     /** The maximum number of extra bytes to copy if the instance keeps writing during a copy. */
     private static final int MAX_CATCH_UP_BYTES = 1024 * 1024;
 
-    private final Path folder;
-
-    private final Supplier<List<String>> secrets;
-
     /** Creates the log of a run folder, which masks the given secrets. */
     OutputLog(Path folder, List<String> secrets) {
         this(folder, () -> secrets);
-    }
-
-    /**
-     * Creates the log of a run folder.
-     *
-     * @param secrets called on each read, because the next run may have other secrets
-     */
-    OutputLog(Path folder, Supplier<List<String>> secrets) {
-        this.folder = folder;
-        this.secrets = secrets;
     }
 
     /** Returns the file that the instance appends to. */

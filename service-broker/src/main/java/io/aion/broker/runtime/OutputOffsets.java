@@ -15,13 +15,7 @@ import java.util.Optional;
  * file {@code output.begin} stores the ID of the output and the number of bytes truncated so far. During a rotation,
  * the file {@code output.cutting} stores the new values.
  */
-final class OutputOffsets {
-
-    private final Path folder;
-
-    OutputOffsets(Path folder) {
-        this.folder = folder;
-    }
+record OutputOffsets(Path folder) {
 
     /**
      * The position of the current file within the whole output.

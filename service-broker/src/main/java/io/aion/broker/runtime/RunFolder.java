@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
  * <p>A <em>run</em> is one execution of the instance's program. A run can outlive the service broker that started it.
  * The next service broker then resumes supervising the run from these files.
  */
-final class RunFolder {
+record RunFolder(Path path) {
 
     private static final Logger LOG = LoggerFactory.getLogger(RunFolder.class);
 
@@ -47,12 +47,6 @@ final class RunFolder {
     private static final String SECRETS_FILE = "secrets";
 
     private static final String STOPPING_FILE = "stopping"; // scripts/lib/instances.sh writes it, too
-
-    private final Path folder;
-
-    RunFolder(Path folder) {
-        this.folder = folder;
-    }
 
     /** Returns the folder of an instance. Characters that are unsafe in a file name are encoded as {@code %xx}. */
     static RunFolder of(Path runsFolder, InstanceId id) {
@@ -94,18 +88,14 @@ final class RunFolder {
     /** Identifies a process by its PID and its start time in ticks since boot. */
     record ProcessIdentity(long pid, long startTicks) {}
 
-    Path path() {
-        return folder;
-    }
-
     OutputLog output(List<String> secrets) {
-        return new OutputLog(folder, secrets);
+        return new OutputLog(path, secrets);
     }
 
     /** Writes the record of a new run atomically, after removing the state of the previous run. */
     void write(RunRecord run, List<String> secrets) throws IOException {
-        Files.createDirectories(folder);
-        Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
+        Files.createDirectories(path);
+        Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwx------"));
         clear();
         writeSecrets(secrets);
         Properties properties = new Properties();
@@ -121,11 +111,11 @@ final class RunFolder {
         properties.setProperty("output", Long.toString(run.outputOffset()));
         // scripts/lib/instances.sh reads this property too.
         run.stopTimeout().ifPresent(timeout -> properties.setProperty("stop", Long.toString(timeout.toSeconds())));
-        Path tempFile = folder.resolve(RECORD_FILE + ".new");
+        Path tempFile = path.resolve(RECORD_FILE + ".new");
         try (Writer out = Files.newBufferedWriter(tempFile)) {
             properties.store(out, null);
         }
-        Files.move(tempFile, folder.resolve(RECORD_FILE), StandardCopyOption.ATOMIC_MOVE);
+        Files.move(tempFile, path.resolve(RECORD_FILE), StandardCopyOption.ATOMIC_MOVE);
     }
 
     /** Stores the secrets in Base64, since a value may have several lines. */
@@ -134,7 +124,7 @@ final class RunFolder {
             return;
         }
         Base64.Encoder encoder = Base64.getEncoder();
-        AtomicFile.secret(folder.resolve(SECRETS_FILE))
+        AtomicFile.secret(path.resolve(SECRETS_FILE))
                 .write(secrets.stream()
                         .map(secret -> encoder.encodeToString(secret.getBytes(StandardCharsets.UTF_8)) + "\n")
                         .collect(Collectors.joining()));
@@ -144,7 +134,7 @@ final class RunFolder {
     List<String> secrets() {
         try {
             Base64.Decoder decoder = Base64.getDecoder();
-            return Files.readAllLines(folder.resolve(SECRETS_FILE)).stream()
+            return Files.readAllLines(path.resolve(SECRETS_FILE)).stream()
                     .map(line -> new String(decoder.decode(line), StandardCharsets.UTF_8))
                     .toList();
         } catch (NoSuchFileException e) {
@@ -152,7 +142,7 @@ final class RunFolder {
         } catch (IOException | IllegalArgumentException e) {
             LOG.warn(
                     "could not read {}, so secrets in this instance's output may not be masked: {}",
-                    folder.resolve(SECRETS_FILE),
+                    path.resolve(SECRETS_FILE),
                     e.toString());
             return List.of();
         }
@@ -161,27 +151,27 @@ final class RunFolder {
     /** Deletes the state of the run, but keeps its output and the secrets to mask in it. */
     void clear() throws IOException {
         for (String name : new String[] {RECORD_FILE, "pid", "exit", STOPPING_FILE}) {
-            Files.deleteIfExists(folder.resolve(name));
+            Files.deleteIfExists(path.resolve(name));
         }
     }
 
     /** Deletes the folder with all its files. */
     void delete() throws IOException {
         clear();
-        try (Stream<Path> files = Files.list(folder)) {
+        try (Stream<Path> files = Files.list(path)) {
             for (Path file : files.toList()) {
                 Files.deleteIfExists(file);
             }
         } catch (NoSuchFileException e) {
             return;
         }
-        Files.deleteIfExists(folder);
+        Files.deleteIfExists(path);
     }
 
     /** Returns the record of the run, or empty if it is missing or incomplete. */
     Optional<RunRecord> readRecord() {
         Properties properties = new Properties();
-        try (Reader in = Files.newBufferedReader(folder.resolve(RECORD_FILE))) {
+        try (Reader in = Files.newBufferedReader(path.resolve(RECORD_FILE))) {
             properties.load(in);
             String waiting = properties.getProperty("waiting");
             return Optional.of(new RunRecord(
@@ -247,21 +237,21 @@ final class RunFolder {
     }
 
     private Optional<Instant> modifiedTime(String name) {
-        return new AtomicFile(folder.resolve(name)).lastModified();
+        return new AtomicFile(path.resolve(name)).lastModified();
     }
 
     void markStopping() throws IOException {
-        Files.writeString(folder.resolve(STOPPING_FILE), "");
+        Files.writeString(path.resolve(STOPPING_FILE), "");
     }
 
     boolean isStopRequested() {
-        return Files.exists(folder.resolve(STOPPING_FILE));
+        return Files.exists(path.resolve(STOPPING_FILE));
     }
 
     /** Returns the content of a one-line file, or empty if it is missing or still being written. */
     private Optional<String> readLine(String name) {
         try {
-            String text = Files.readString(folder.resolve(name));
+            String text = Files.readString(path.resolve(name));
             return text.endsWith("\n") ? Optional.of(text.trim()) : Optional.empty();
         } catch (IOException e) {
             return Optional.empty();

@@ -31,8 +31,10 @@ import org.springframework.data.redis.core.script.RedisScript;
 /**
  * Stores static kanban, which are values retained under a topic, in one Redis stream per topic. A kanban's ID is its
  * stream entry ID. Adding and deleting use Lua scripts, so that the limits hold with concurrent writers.
+ *
+ * @param namespace separates these kanban from others in the same Redis
  */
-public final class StaticStore {
+public record StaticStore(StringRedisTemplate redis, String namespace, StorageLimits limits) {
 
     /** The ID that precedes every entry. */
     public static final String START_ID = "0-0";
@@ -95,21 +97,6 @@ public final class StaticStore {
      */
     public record StorageLimits(int maxTopics, int maxEntries, long maxBytes) {}
 
-    private final StringRedisTemplate redis;
-    private final String prefix;
-    private final StorageLimits limits;
-
-    /**
-     * Creates the store.
-     *
-     * @param namespace separates these kanban from others in the same Redis
-     */
-    public StaticStore(StringRedisTemplate redis, String namespace, StorageLimits limits) {
-        this.redis = redis;
-        this.limits = limits;
-        prefix = "aion:{static:" + namespace + "}:";
-    }
-
     /**
      * Stores a kanban and returns its ID. May throw {@link StaticsFullException}, {@link StaticsUnavailableException}, or
      * {@link BadKanban} if the kanban is invalid.
@@ -143,7 +130,7 @@ public final class StaticStore {
 
     /** Returns all non-empty topics. May throw {@link StaticsUnavailableException}. */
     public Set<String> topics() {
-        return execute(() -> redis.opsForSet().members(prefix + "topics"));
+        return execute(() -> redis.opsForSet().members(prefix() + "topics"));
     }
 
     /** Passes each entry and its topic to the action, which may delete it. May throw {@link StaticsUnavailableException}. */
@@ -273,10 +260,14 @@ public final class StaticStore {
     }
 
     private List<String> scriptKeys(String topic) {
-        return List.of(streamKey(topic), prefix + "topics", prefix + "bytes");
+        return List.of(streamKey(topic), prefix() + "topics", prefix() + "bytes");
     }
 
     private String streamKey(String topic) {
-        return prefix + "topic:" + topic;
+        return prefix() + "topic:" + topic;
+    }
+
+    private String prefix() {
+        return "aion:{static:" + namespace + "}:";
     }
 }

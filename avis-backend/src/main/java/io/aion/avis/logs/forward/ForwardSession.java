@@ -141,13 +141,8 @@ final class ForwardSession {
 
     private void flushBatch() throws InterruptedIOException {
         if (!batch.isEmpty()) {
-            try {
-                // The position is null, because these lines can't be read from their source again.
-                writer.add(batch, null);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new InterruptedIOException();
-            }
+            // The position is null, because these lines can't be read from their source again.
+            InterruptibleIo.await(() -> writer.add(batch, null));
             batch = new ArrayList<>();
             batchBytes = 0;
         }

@@ -17,10 +17,9 @@ import tools.jackson.databind.json.JsonMapper;
  * A log record in JSON. The record is converted to MessagePack, so that {@link RecordReader} interprets both formats
  * alike.
  */
-public final class JsonRecord {
+public record JsonRecord(JsonNode fields) {
 
     private static final List<String> TIME_FIELDS = List.of("time", "@timestamp", "timestamp");
-    private final JsonNode record;
 
     /**
      * Parses a record.
@@ -29,10 +28,6 @@ public final class JsonRecord {
      */
     public JsonRecord(byte[] json) {
         this(JsonMapper.shared().readValue(json, JsonNode.class));
-    }
-
-    public JsonRecord(JsonNode record) {
-        this.record = record;
     }
 
     /**
@@ -44,7 +39,7 @@ public final class JsonRecord {
     public ReceivedRecord toReceivedRecord(String defaultService, long defaultTimestamp) {
         ByteArrayOutputStream packed = new ByteArrayOutputStream();
         try (MessagePacker packer = MessagePack.newDefaultPacker(packed)) {
-            pack(record, packer);
+            pack(fields, packer);
             packer.flush();
             try (MessageUnpacker in = MessagePack.newDefaultUnpacker(packed.toByteArray())) {
                 return new RecordReader(in).read(defaultService, findTimestamp(defaultTimestamp));
@@ -56,7 +51,7 @@ public final class JsonRecord {
 
     private long findTimestamp(long fallback) {
         for (String name : TIME_FIELDS) {
-            JsonNode value = record.path(name);
+            JsonNode value = fields.path(name);
             OptionalLong timestamp =
                     value.isValueNode() ? RecordTimestamps.parseMillis(value.asString("")) : OptionalLong.empty();
             if (timestamp.isPresent()) {

@@ -3,7 +3,6 @@ package io.aion.avis.logs.forward;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InterruptedIOException;
 
 /**
  * The input stream of a log sender. Pauses briefly between messages, so that the thread reads several lines at once
@@ -49,20 +48,11 @@ final class SenderStream extends FilterInputStream {
             isBetweenMessages = false;
             flusher.run();
             if (shouldPause && isDrained) {
-                pause();
+                InterruptibleIo.await(() -> Thread.sleep(PAUSE_MILLIS));
             }
         }
         int count = super.read(bytes, offset, length);
         isDrained = count < length;
         return count;
-    }
-
-    private static void pause() throws InterruptedIOException {
-        try {
-            Thread.sleep(PAUSE_MILLIS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException();
-        }
     }
 }

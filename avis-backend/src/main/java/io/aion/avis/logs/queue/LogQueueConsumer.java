@@ -108,7 +108,7 @@ public final class LogQueueConsumer implements AutoCloseable {
      * Opens a channel, and declares the queue if it is missing. RabbitMQ silently drops messages for a missing queue.
      */
     private Channel openQueue(Connection connection) throws IOException {
-        Channel channel = openChannel(connection);
+        Channel channel = BrokerConnection.requireChannel(connection);
         try {
             channel.queueDeclarePassive(settings.name());
             return channel;
@@ -118,16 +118,10 @@ public final class LogQueueConsumer implements AutoCloseable {
             }
         }
         // The failed passive declaration has closed the first channel.
-        Channel newChannel = openChannel(connection);
+        Channel newChannel = BrokerConnection.requireChannel(connection);
         // Durable, not exclusive, not auto-delete.
         newChannel.queueDeclare(settings.name(), true, false, false, QUEUE_ARGUMENTS);
         return newChannel;
-    }
-
-    private static Channel openChannel(Connection connection) throws IOException {
-        return connection
-                .openChannel()
-                .orElseThrow(() -> new IOException("RabbitMQ allows no more channels on this connection"));
     }
 
     /** Consumes until the channel closes. */

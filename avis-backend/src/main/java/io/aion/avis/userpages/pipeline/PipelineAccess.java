@@ -2,10 +2,12 @@ package io.aion.avis.userpages.pipeline;
 
 import io.aion.avis.series.SeriesStore;
 import io.aion.avis.userpages.followed.FollowedKanban;
+import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
 import io.aion.spring.AtomicFile;
 import io.aion.spring.DataLinks;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -50,6 +52,11 @@ public record PipelineAccess(
     /** Returns the file that stores the latest kanban and values. */
     public static Path stateFile(PageDependencies deps) {
         return deps.stateFolder().resolve("followed.json");
+    }
+
+    /** Returns the microservice with the given name in the current services.yml, if any. */
+    public Optional<Microservice> microservice(String name) {
+        return feed.servicesFile().microservice(name);
     }
 
     @Override

@@ -84,8 +84,7 @@ public final class PageSending {
         // page's JavaScript API, this option is called `from`.
         @Nullable String replyService = request.getParameter("ask");
         if (replyService != null) {
-            if (!replyService.isEmpty()
-                    && pipeline.feed().servicesFile().microservice(replyService).isEmpty()) {
+            if (!replyService.isEmpty() && pipeline.microservice(replyService).isEmpty()) {
                 throw ProblemException.badRequest(
                         "the option 'from' of page.ask() must be the name of a microservice in services.yml");
             }
@@ -116,9 +115,7 @@ public final class PageSending {
      * personal data. Otherwise returns an empty string, because personal data could not be erased from the audit log.
      */
     private String auditedValues(String service, JsonNode header) {
-        return pipeline.feed()
-                .servicesFile()
-                .microservice(service)
+        return pipeline.microservice(service)
                 .filter(target -> target.has(Trait.REACHES_MACHINE)
                         && target.personalData().isEmpty())
                 .map(_ -> ": " + SentPageKanban.formatForAudit(header.path("metadata")))
@@ -126,11 +123,7 @@ public final class PageSending {
     }
 
     private int parseInstanceNumber(String service, String text) {
-        int scale = pipeline.feed()
-                .servicesFile()
-                .microservice(service)
-                .map(target -> target.scale())
-                .orElse(0);
+        int scale = pipeline.microservice(service).map(target -> target.scale()).orElse(0);
         int instanceNumber = text.matches("[0-9]{1,3}") ? Integer.parseInt(text) : 0;
         if (instanceNumber < 1 || instanceNumber > scale) {
             throw ProblemException.badRequest(

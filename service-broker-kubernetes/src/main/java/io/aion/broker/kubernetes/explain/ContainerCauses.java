@@ -18,31 +18,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Diagnoses why the container of a scheduled pod is not running. */
-final class ContainerCauses {
+record ContainerCauses(PodFacts facts, Pod pod, ContainerStatus status, List<Event> events) {
 
     private static final int SIGKILL_EXIT_CODE = 128 + 9;
 
     static final Comparator<Event> BY_TIME =
             Comparator.comparing(event -> Objects.toString(event.getLastTimestamp(), ""));
-
-    private final PodFacts facts;
-    /** The instance's name, with which each message starts. */
-    private final String instanceName;
-
-    private final Pod pod;
-    private final ContainerStatus status;
-    private final List<Event> events;
-    private final String logCommand;
-
-    ContainerCauses(PodFacts facts, Pod pod, ContainerStatus status, List<Event> events) {
-        this.facts = facts;
-        this.instanceName = facts.id().toString();
-        this.pod = pod;
-        this.status = status;
-        this.events = events;
-        this.logCommand =
-                "aionctl logs " + facts.id().service() + " -n " + facts.id().number();
-    }
 
     Optional<Cause> diagnose() {
         if (status.getState() == null) {
@@ -64,12 +45,13 @@ final class ContainerCauses {
             case "", "PodInitializing", "ContainerCreating" -> diagnoseCreating();
             case "CrashLoopBackOff" -> Containers.lastTermination(status).flatMap(this::diagnoseTerminated);
             case "CreateContainerConfigError" ->
-                Optional.of(
-                        ReferenceCauses.diagnose(instanceName, message).orElseGet(() -> creationFailedCause(message)));
+                Optional.of(ReferenceCauses.diagnose(instanceName(), message)
+                        .orElseGet(() -> creationFailedCause(message)));
             case "CreateContainerError", "RunContainerError" ->
-                Optional.of(StartErrors.diagnose(instanceName, message).orElseGet(() -> creationFailedCause(message)));
+                Optional.of(
+                        StartErrors.diagnose(instanceName(), message).orElseGet(() -> creationFailedCause(message)));
             default ->
-                Optional.of(ImageCauses.diagnose(instanceName, image(), reason, message, events)
+                Optional.of(ImageCauses.diagnose(instanceName(), image(), reason, message, events)
                         .orElseGet(() -> creationFailedCause(message)));
         };
     }
@@ -81,7 +63,7 @@ final class ContainerCauses {
     private Cause creationFailedCause(String message) {
         return new Cause(
                 CauseCode.CONTAINER_NOT_MADE,
-                instanceName + ": node " + pod.getSpec().getNodeName() + " can't create its container: "
+                instanceName() + ": node " + pod.getSpec().getNodeName() + " can't create its container: "
                         + KubernetesMessages.oneLine(message),
                 "Fix the reported error. For details, run: kubectl describe pod "
                         + pod.getMetadata().getName());
@@ -93,8 +75,8 @@ final class ContainerCauses {
                 .or(() -> latestEvent("FailedAttachVolume"))
                 .map(Event::getMessage);
         return mountError
-                .map(message -> ReferenceCauses.diagnose(instanceName, message)
-                        .orElseGet(() -> VolumeCauses.diagnose(instanceName, pod, message)))
+                .map(message -> ReferenceCauses.diagnose(instanceName(), message)
+                        .orElseGet(() -> VolumeCauses.diagnose(instanceName(), pod, message)))
                 .or(() -> latestEvent("FailedCreatePodSandBox").map(event -> creationFailedCause(event.getMessage())));
     }
 
@@ -134,12 +116,12 @@ final class ContainerCauses {
                     .findFirst();
             return Optional.of(new Cause(
                     CauseCode.NOT_READY,
-                    instanceName + ": it runs, but is not ready"
+                    instanceName() + ": it runs, but is not ready"
                             + readinessFailure
                                     .map(event -> ": " + KubernetesMessages.oneLine(event.getMessage())
                                             + repeatCountClause(event))
                                     .orElse(""),
-                    "Check the microservice's output to see why it is not ready: " + logCommand));
+                    "Check the microservice's output to see why it is not ready: " + logCommand()));
         }
         return Optional.empty();
     }
@@ -158,9 +140,9 @@ final class ContainerCauses {
         String message = Objects.toString(termination.getMessage(), "");
         if ("StartError".equals(termination.getReason()) || "ContainerCannotRun".equals(termination.getReason())) {
             return Optional.of(
-                    StartErrors.diagnose(instanceName, message).orElseGet(() -> creationFailedCause(message)));
+                    StartErrors.diagnose(instanceName(), message).orElseGet(() -> creationFailedCause(message)));
         }
-        Optional<Cause> execError = StartErrors.diagnoseExecError(instanceName, message);
+        Optional<Cause> execError = StartErrors.diagnoseExecError(instanceName(), message);
         if (execError.isPresent()) {
             return execError;
         }
@@ -170,10 +152,10 @@ final class ContainerCauses {
         if (livenessFailure.isPresent() && !"OOMKilled".equals(termination.getReason())) {
             return Optional.of(new Cause(
                     CauseCode.NOT_LIVE,
-                    instanceName + ": Kubernetes stopped it because its liveness probe failed"
+                    instanceName() + ": Kubernetes stopped it because its liveness probe failed"
                             + repeatCountClause(livenessFailure.get())
                             + KubernetesMessages.lastLines(termination.getMessage()),
-                    "Check the microservice's output to see why it does not respond: " + logCommand));
+                    "Check the microservice's output to see why it does not respond: " + logCommand()));
         }
         String memoryLimit = memoryLimit();
         // The kernel's OOM event sometimes reaches the kubelet too late, which then reports only SIGKILL.
@@ -181,7 +163,7 @@ final class ContainerCauses {
             return Optional.of(
                     new Cause(
                             CauseCode.OUT_OF_MEMORY,
-                            instanceName + ": it used more memory than "
+                            instanceName() + ": it used more memory than "
                                     + (memoryLimit.isEmpty()
                                             ? "the node has"
                                             : "its limit of " + memoryLimit + " allows")
@@ -196,11 +178,11 @@ final class ContainerCauses {
                 status.getRestartCount() != null && status.getRestartCount() > 0
                         ? CauseCode.CRASH_LOOP
                         : CauseCode.EXITED,
-                instanceName + ": it exited with code " + exitCode + restartsClause()
+                instanceName() + ": it exited with code " + exitCode + restartsClause()
                         + KubernetesMessages.lastLines(termination.getMessage()),
                 exitCode == 0
                         ? "A microservice with `always: yes` must not exit. Remove `always` if it is meant to exit."
-                        : "Fix the error in the program's last output lines. To see its full output: " + logCommand));
+                        : "Fix the error in the program's last output lines. To see its full output: " + logCommand()));
     }
 
     private String restartsClause() {
@@ -219,5 +201,14 @@ final class ContainerCauses {
                 .map(Quantity::toString)
                 .findFirst()
                 .orElse("");
+    }
+
+    /** The instance's name, with which each message starts. */
+    private String instanceName() {
+        return facts.id().toString();
+    }
+
+    private String logCommand() {
+        return "aionctl logs " + facts.id().service() + " -n " + facts.id().number();
     }
 }

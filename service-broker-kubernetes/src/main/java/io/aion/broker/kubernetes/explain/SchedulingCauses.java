@@ -19,8 +19,10 @@ import java.util.stream.Stream;
 /**
  * Diagnoses why a pod can't be scheduled. The scheduler's message sums up all nodes, so it can be the same for a
  * missing target node and a tainted one. The target node is therefore inspected directly, if AION may list nodes.
+ *
+ * @param nodes the cluster's nodes, or empty if AION is not allowed to list them
  */
-final class SchedulingCauses {
+record SchedulingCauses(String instanceName, Pod pod, String schedulerMessage, Optional<List<Node>> nodes) {
 
     private static final String HOSTNAME_LABEL = "kubernetes.io/hostname";
     private static final Pattern MISSING_CLAIM = Pattern.compile("persistentvolumeclaim \"([^\"]+)\" not found");
@@ -32,23 +34,6 @@ final class SchedulingCauses {
     private static final String OFFLINE_TAINT = "node.kubernetes.io/(unreachable|not-ready)";
     private static final String PRESSURE_TAINT = "node.kubernetes.io/.*-pressure";
 
-    private final String instanceName;
-    private final Pod pod;
-    private final String schedulerMessage;
-    /** The cluster's nodes, or empty if AION is not allowed to list them. */
-    private final Optional<List<Node>> nodes;
-    /** The node on which the pod must run, or an empty string if any node will do. */
-    private final String targetName;
-
-    SchedulingCauses(String instanceName, Pod pod, String schedulerMessage, Optional<List<Node>> nodes) {
-        this.instanceName = instanceName;
-        this.pod = pod;
-        this.schedulerMessage = schedulerMessage;
-        this.nodes = nodes;
-        Map<String, String> selector = pod.getSpec().getNodeSelector();
-        this.targetName = selector == null ? "" : selector.getOrDefault(HOSTNAME_LABEL, "");
-    }
-
     Cause diagnose() {
         String claim = KubernetesMessages.firstGroup(MISSING_CLAIM, schedulerMessage);
         if (!claim.isEmpty()) {
@@ -57,9 +42,9 @@ final class SchedulingCauses {
                     instanceName + ": there is no PersistentVolumeClaim " + claim,
                     "Create the PersistentVolumeClaim, or remove the pod's reference to it.");
         }
-        if (nodes.isPresent() && !targetName.isEmpty()) {
+        if (nodes.isPresent() && !targetName().isEmpty()) {
             Optional<Node> targetNode = nodes.get().stream()
-                    .filter(node -> targetName.equals(hostname(node)))
+                    .filter(node -> targetName().equals(hostname(node)))
                     .findFirst();
             return targetNode.isEmpty()
                     ? missingTargetCause()
@@ -82,21 +67,21 @@ final class SchedulingCauses {
                 .orElse("");
         return new Cause(
                 CauseCode.NO_NODE_TARGET,
-                instanceName + ": it must run on node " + targetName + ", which does not exist" + nodeNames,
+                instanceName + ": it must run on node " + targetName() + ", which does not exist" + nodeNames,
                 "Correct its targetNode in services.yml, or the label " + HOSTNAME_LABEL + " of that node.");
     }
 
     /** Returns a cause if the target node is offline or has a taint that the pod does not tolerate. */
     private Optional<Cause> diagnoseTarget(Node node) {
         if (NodeCauses.isOffline(node)) {
-            return Optional.of(NodeCauses.offlineCause(instanceName, targetName, Optional.of(node)));
+            return Optional.of(NodeCauses.offlineCause(instanceName, targetName(), Optional.of(node)));
         }
         return node.getSpec().getTaints().stream()
                 .filter(taint -> !Objects.equals(taint.getEffect(), "PreferNoSchedule") && !isTolerated(taint))
                 .findFirst()
                 .map(taint -> diagnoseTaint(
                         taint.getKey() + (taint.getValue() == null ? "" : "=" + taint.getValue()),
-                        "node " + targetName));
+                        "node " + targetName()));
     }
 
     private boolean isTolerated(Taint taint) {
@@ -114,7 +99,7 @@ final class SchedulingCauses {
 
     private Cause diagnoseTaint(String taint, String nodeDescription) {
         if (taint.matches(OFFLINE_TAINT + ".*")) {
-            return NodeCauses.offlineCause(instanceName, targetName, Optional.empty());
+            return NodeCauses.offlineCause(instanceName, targetName(), Optional.empty());
         }
         if (taint.matches(PRESSURE_TAINT + ".*")) {
             return new Cause(
@@ -127,7 +112,7 @@ final class SchedulingCauses {
                     CauseCode.NO_NODE_TAINT,
                     instanceName + ": " + nodeDescription + " is cordoned and accepts no new pods",
                     "Make the node schedulable again: kubectl uncordon "
-                            + (targetName.isEmpty() ? "NODE" : targetName));
+                            + (targetName().isEmpty() ? "NODE" : targetName()));
         }
         return new Cause(
                 CauseCode.NO_NODE_TAINT,
@@ -143,7 +128,7 @@ final class SchedulingCauses {
         }
         // If the node selector ruled out every node, the target does not exist.
         String nodeCount = KubernetesMessages.firstGroup(NODE_COUNT, schedulerMessage);
-        if (!targetName.isEmpty()
+        if (!targetName().isEmpty()
                 && !nodeCount.isEmpty()
                 && nodeCount.equals(KubernetesMessages.firstGroup(UNMATCHED_NODE_COUNT, schedulerMessage))) {
             return missingTargetCause();
@@ -155,19 +140,19 @@ final class SchedulingCauses {
         // With a target node, report the taint only if no node failed the node selector. Otherwise the taint may belong
         // to a node other than the target.
         if (!taint.isEmpty()
-                && (targetName.isEmpty() || !schedulerMessage.contains("didn't match Pod's node affinity"))) {
-            return diagnoseTaint(taint, targetName.isEmpty() ? "every node" : "node " + targetName);
+                && (targetName().isEmpty() || !schedulerMessage.contains("didn't match Pod's node affinity"))) {
+            return diagnoseTaint(taint, targetName().isEmpty() ? "every node" : "node " + targetName());
         }
         if (schedulerMessage.contains("were unschedulable")) {
             return diagnoseTaint(
-                    "node.kubernetes.io/unschedulable", targetName.isEmpty() ? "every node" : "node " + targetName);
+                    "node.kubernetes.io/unschedulable", targetName().isEmpty() ? "every node" : "node " + targetName());
         }
         return new Cause(
                 CauseCode.NO_NODE_FITS,
                 instanceName + ": no node accepts it"
-                        + (targetName.isEmpty() ? "" : " (it must run on " + targetName + ")") + ": "
+                        + (targetName().isEmpty() ? "" : " (it must run on " + targetName() + ")") + ": "
                         + schedulerMessage,
-                "Check the nodes: kubectl describe node " + targetName);
+                "Check the nodes: kubectl describe node " + targetName());
     }
 
     private Cause shortageCause(String resource) {
@@ -178,8 +163,9 @@ final class SchedulingCauses {
                         ? CauseCode.NO_NODE_MEMORY
                         : resource.contains("gpu") ? CauseCode.NO_NODE_GPU : CauseCode.NO_NODE_FITS;
         String problem = instanceName + ": it requests " + requestedAmount(resource) + " of " + resource + ", and "
-                + (targetName.isEmpty() ? "no node" : "node " + targetName + " does not")
-                + (targetName.isEmpty() ? " has that much" : " have that much") + " left" + describeCapacity(resource);
+                + (targetName().isEmpty() ? "no node" : "node " + targetName() + " does not")
+                + (targetName().isEmpty() ? " has that much" : " have that much") + " left"
+                + describeCapacity(resource);
         return new Cause(
                 code,
                 problem,
@@ -202,12 +188,18 @@ final class SchedulingCauses {
     private String describeCapacity(String resource) {
         return nodes.stream()
                 .flatMap(List::stream)
-                .filter(node -> targetName.isEmpty() || targetName.equals(hostname(node)))
+                .filter(node -> targetName().isEmpty() || targetName().equals(hostname(node)))
                 .filter(node -> node.getStatus() != null && node.getStatus().getAllocatable() != null)
                 .map(node -> hostname(node) + " has "
                         + Objects.toString(node.getStatus().getAllocatable().get(resource), "none"))
                 .sorted()
                 .collect(Collectors.collectingAndThen(
                         Collectors.joining(", "), text -> text.isEmpty() ? "" : " (" + text + " in total)"));
+    }
+
+    /** The node on which the pod must run, or an empty string if any node will do. */
+    private String targetName() {
+        Map<String, String> selector = pod.getSpec().getNodeSelector();
+        return selector == null ? "" : selector.getOrDefault(HOSTNAME_LABEL, "");
     }
 }
