@@ -83,7 +83,9 @@ final class StateSize {
                 list.forEach(this::add);
             } else {
                 // The JVM shares small whole numbers.
-                heap += value instanceof Number && !(value instanceof Long whole && whole == whole.byteValue()) ? 16 : 0;
+                heap += value instanceof Number && !(value instanceof Long whole && whole == whole.byteValue())
+                        ? 16
+                        : 0;
                 // The average length of the times, counts and measurements in a window.
                 json += 9;
             }
