@@ -50,6 +50,11 @@ public record Activity(
         return attempts() < MIN_SAMPLE_SIZE && longer.attempts() > attempts() ? longer : this;
     }
 
+    /** Returns whether a larger share of the kanban has failed than in the other activity. */
+    boolean failsMoreOftenThan(Activity other) {
+        return givenUp * other.attempts() > other.givenUp * attempts();
+    }
+
     /** Returns the larger of handled and sent, because a source only sends. */
     long kanbanCount() {
         return Math.max(handled, sent);

@@ -146,7 +146,10 @@ public final class ActivityHistory {
     }
 
     private void addActivity(long slot, String service, Activity activity) {
-        slotsByService.computeIfAbsent(service, _ -> new TreeMap<>()).merge(slot, activity, Activity::plus);
+        NavigableMap<Long, Activity> bySlot = slotsByService.computeIfAbsent(service, _ -> new TreeMap<>());
+        bySlot.merge(slot, activity, Activity::plus);
+        // A receiver keeps reporting while the worker is disconnected, and then nothing else drops its old slots.
+        bySlot.headMap(slot - MAX_STEP_SLOTS).clear();
         if (slot < changeSlot + SHUTDOWN_SLOTS) {
             return;
         }
@@ -247,11 +250,14 @@ public final class ActivityHistory {
         for (String service : services()) {
             Collection<Activity> stableSlots = slotsFrom(firstStableSlot(service), service);
             Activity sum = totalSince(firstStableSlot(service), service);
-            Activity failures = total(service).orIfFew(sinceChange(service));
+            Activity recent = total(service);
+            Activity longer = recent.orIfFew(sinceChange(service));
+            // Failures that began recently must not be diluted by the good kanban before them.
+            Activity failures = recent.failsMoreOftenThan(longer) ? recent : longer;
             baselines.put(
                     service,
                     hasOutage || stableSlots.size() < 2 || sum.kanbanCount() == 0 || sum.seconds() == 0
-                            ? new Baseline(total(service), 0, failures)
+                            ? new Baseline(recent, 0, failures)
                             : new Baseline(sum, dispersion(stableSlots, sum), failures));
         }
         return baselines;

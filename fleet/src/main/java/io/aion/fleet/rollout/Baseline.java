@@ -9,7 +9,7 @@ import java.util.Objects;
  * @param dispersion the variance-to-mean ratio of its kanban counts: 1 for random arrivals, more for bursts, and 0 if
  *     its rate is unknown
  * @param failures the activity that shows its share of failed kanban. At a quiet site, it covers the whole time since
- *     the previous change
+ *     the previous change, unless the share was higher in the last few minutes
  */
 public record Baseline(Activity activity, double dispersion, Activity failures) {
 

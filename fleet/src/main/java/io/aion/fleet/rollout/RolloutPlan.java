@@ -170,12 +170,16 @@ public final class RolloutPlan {
      * Applies the result of a dry run to a step that live kanban have not tested. An inconclusive result changes
      * nothing.
      *
-     * @param verdict the verdict on live kanban. If any live kanban was dead-lettered, the step does not pass, even if
-     *     the dry run found no differences
+     * @param verdict the verdict on live kanban. If a changed worker has dead-lettered any, the step does not pass,
+     *     even if the dry run found no differences. The usual failures of a receiver on another device do not matter
      */
     public static Rollout afterTrial(
             Rollout rollout, List<AffectedWorker> workers, StepVerdict verdict, TrialVerdict trial, Instant now) {
-        boolean isHealthy = !verdict.hasRegression() && verdict.givenUp().isEmpty() && !verdict.hasUndecided();
+        boolean hasDeadLetters = workers.stream()
+                .map(AffectedWorker::name)
+                .anyMatch(name ->
+                        rollout.shouldEvaluate(name) && verdict.givenUp().containsKey(name));
+        boolean isHealthy = !verdict.hasRegression() && !hasDeadLetters && !verdict.hasUndecided();
         return switch (trial.outcome()) {
             // HARM means that the change would dead-letter kanban, SAME that no output differs, and OPEN is
             // inconclusive.

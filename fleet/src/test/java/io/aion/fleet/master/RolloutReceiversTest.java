@@ -95,6 +95,24 @@ class RolloutReceiversTest {
         }
     }
 
+    /** The good kanban of the time before the failures began must not dilute the baseline. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void failuresThatBeganShortlyBeforeTheChangeDoNotCountAtAQuietSite(boolean isAtReceiver) throws Exception {
+        try (SimulatedFleet fleet = fleet(1, 1)) {
+            fleet.surroundings = load -> {
+                load.perSecond = 0.2;
+                load.shareRefused = isAtReceiver ? 0.5 : 0;
+                load.shareGivenUp = isAtReceiver ? 0 : 0.5;
+            };
+            fleet.run(400);
+            fleet.apply(text("better"));
+            fleet.runToEnd();
+
+            assertThat(fleet.rollout().summary()).startsWith("The roll-out is done.");
+        }
+    }
+
     @Test
     void aReceiverThatStartsToFailForAllQuietSitesIsNotBlamedOnTheChange() throws Exception {
         try (SimulatedFleet fleet = quietFleet(4)) {

@@ -64,6 +64,18 @@ class RolloutTrialTest {
     }
 
     @Test
+    void usualFailuresAtAReceiverDoNotKeepADryRunFromPassingAStep() throws Exception {
+        fleet.isFilterIdle = true;
+        fleet.surroundings = load -> load.shareRefused = 0.01;
+        fleet.run(310);
+
+        applyChangeAndAwaitDryRun("good").complete(dryRunResult(false, 864_000, 0, 0));
+        assertThat(fleet.rollout().givenUp()).containsOnlyKeys("office");
+
+        assertThat(fleet.runUntil(() -> fleet.trials.containsKey("press-02"))).isLessThan(120);
+    }
+
+    @Test
     void moreFailuresInTheDryRunStopTheRollout() throws Exception {
         applyChangeAndAwaitDryRun("good").complete(dryRunResult(true, 864_000, 1, 40));
         fleet.runToEnd();

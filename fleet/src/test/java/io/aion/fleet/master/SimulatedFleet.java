@@ -97,6 +97,8 @@ final class SimulatedFleet implements AutoCloseable {
     boolean upgradeHangs;
 
     String upgradeFault = "";
+    /** If true, the filter gets no kanban, whatever {@code press} handles. */
+    boolean isFilterIdle;
     /** The device that runs the receiver {@code recorder}: the master, or a worker. */
     String receiverDevice = "office";
     /** The seconds for which kanban wait in the receiver's queue. */
@@ -306,8 +308,8 @@ final class SimulatedFleet implements AutoCloseable {
                         load.down ? "down" : load.alert,
                         "its reason",
                         0,
-                        press.handled,
-                        press.sent,
+                        isFilterIdle && name.equals("zfilter") ? 0 : press.handled,
+                        isFilterIdle && name.equals("zfilter") ? 0 : press.sent,
                         press.givenUp,
                         press.micros,
                         0,
