@@ -36,10 +36,10 @@ public final class RoutesFile {
         public State {
             fingerprints = Map.copyOf(fingerprints);
             overdue = Map.copyOf(overdue);
-            // Earlier releases do not write these fields.
+            // Earlier releases do not write these fields, so their detours are unknown.
             pauseId = Objects.requireNonNullElse(pauseId, "");
             detours = Map.copyOf(Objects.requireNonNullElse(detours, Map.of()));
-            awaitsPlan = Objects.requireNonNullElse(awaitsPlan, false);
+            awaitsPlan = Objects.requireNonNullElse(awaitsPlan, true);
         }
     }
 

@@ -23,6 +23,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Tests that a rule (a built-in processing step) adopts a new services.yml only when the service broker has recorded
@@ -130,7 +132,7 @@ class RoutesBeforeWorkTest extends HostedRules {
     void routesFileWithoutAPauseIdIsReadable() throws Exception {
         Files.writeString(home.resolve(".routes.json"), "{\"revision\":\"\",\"fingerprints\":{},\"overdue\":{}}");
         assertThat(new RoutesFile(home.resolve("revisions")).read())
-                .contains(new RoutesFile.State("", Map.of(), Map.of(), "", Map.of(), false));
+                .contains(new RoutesFile.State("", Map.of(), Map.of(), "", Map.of(), true));
     }
 
     /**
@@ -229,6 +231,36 @@ class RoutesBeforeWorkTest extends HostedRules {
             await().during(Duration.ofSeconds(3)).until(() -> wires.host().countMessages(rows) == 0);
             put(wires, "sum", 1, Map.of("n", 4));
             wires.delete(detour);
+
+            assertThat(take(wires, rows, 1).getFirst().kanban().metadata()).containsEntry("n", Map.of("sum", 5L));
+        }
+    }
+
+    @Test
+    void windowWaitsForThePlanAfterAnUpgradeDuringARename() throws Exception {
+        String sum = "  sum: {readyMade: {window: {every: 100ms, wait: 100ms, fields: {n: [sum]}}}}\n";
+        String renamed = sum.replace("sum: {", "total: {renamedFrom: sum, ");
+        try (Wires wires = new Wires("sum", "total");
+                Running host = new Running(wires, TestRedis.get())) {
+            String rows = wires.tap("total", "default.1");
+            put(wires, "total", 0, Map.of("n", 1));
+            put(wires, "sum", 1, Map.of("n", 4));
+            keepRevision(sum);
+            keepRevision(renamed);
+            recordRoutes(renamed);
+            // The service broker of an earlier release does not record its detours.
+            Path routes = home.resolve(".routes.json");
+            ObjectNode record = (ObjectNode) JsonMapper.shared().readTree(routes);
+            Files.writeString(
+                    routes, record.remove(List.of("detours", "awaitsPlan")).toString());
+            host.file.reload();
+
+            // The wait is longer than the 1.2 s after which the window would normally close.
+            await().during(Duration.ofSeconds(4)).until(() -> wires.host().countMessages(rows) == 0);
+            // Simulates the new service broker, which moves the reading from the old queue and deletes that queue.
+            recordRoutes(renamed, "", Map.of(Names.beforeQueue("sum", 1), "total"), false);
+            put(wires, "total", 1, Map.of("n", 4));
+            wires.delete(Names.beforeQueue("sum", 1));
 
             assertThat(take(wires, rows, 1).getFirst().kanban().metadata()).containsEntry("n", Map.of("sum", 5L));
         }
