@@ -329,9 +329,12 @@ public record SourceGraph(ServicesFile file, Map<String, List<Microservice>> sen
         Set<String> names = senders.stream().map(Microservice::name).collect(Collectors.toSet());
         for (int i = 0; i < senders.size(); i++) {
             if (!senders.get(i).has(Trait.SOURCE) && shouldContinuePast.test(senders.get(i))) {
-                senders(senders.get(i)).stream()
-                        .filter(node -> names.add(node.name()))
-                        .forEach(senders::add);
+                // Not a stream, because a chain of 300 rules takes this step very often.
+                for (Microservice node : senders(senders.get(i))) {
+                    if (names.add(node.name())) {
+                        senders.add(node);
+                    }
+                }
             }
         }
         return senders;

@@ -127,7 +127,8 @@ final class LeftoverWatch {
     /** Reads the detours that the service broker has published. Call this before a rule adopts a new file. */
     void readDetours() {
         Optional<RoutesFile.State> state = routesFile.read();
-        detours = state.map(RoutesFile.State::detours).orElse(Map.of());
+        // A failed read does not end a detour.
+        detours = state.map(RoutesFile.State::detours).orElse(detours);
         Predicate<RoutesFile.State> isPlanned = read -> !read.awaitsPlan() && routesFile.isCurrent(read);
         if (!areDetoursKnown() && state.stream().allMatch(isPlanned)) {
             planDeadlineNanos = System.nanoTime();
