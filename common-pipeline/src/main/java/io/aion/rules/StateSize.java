@@ -60,8 +60,6 @@ final class StateSize {
     /** Adds up the sizes of JSON values. {@code content} is the size by {@link Metadata#estimateSize}. */
     private static final class Meter implements BiConsumer<Object, @Nullable Object> {
 
-        private static final Class<?> COMPACT_MAP = Map.of(1, 1, 2, 2).getClass();
-
         long content;
         long heap;
         long json;
@@ -73,7 +71,8 @@ final class StateSize {
                 heap += 40 + Math.min(2L * text.length(), bytes);
                 json += bytes;
             } else if (value instanceof Map<?, ?> map) {
-                heap += map.getClass() == COMPACT_MAP ? 32 + 16L * map.size() : 96 + 32L * map.size();
+                // A running window's maps are smaller, but the state must also fit when it is loaded after a restart.
+                heap += 96 + 32L * map.size();
                 json += 2;
                 map.forEach(this);
             } else if (value instanceof List<?> list) {

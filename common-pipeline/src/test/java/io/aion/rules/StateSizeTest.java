@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -42,6 +43,14 @@ class StateSizeTest {
             bench.old(key, decoded.kanban()).take();
         }
 
+        if (rule.startsWith("window")) {
+            // A window's state is largest after a restart, until each series has had a kanban.
+            Map.copyOf(bench.state.entries()).forEach((name, entry) -> {
+                var loaded = KanbanCodec.decode(KanbanCodec.JSON_CONTENT_TYPE, json(entry.value()), KanbanLimits.GRPC);
+                bench.state.put(name, new StateEntry(loaded.kanban().metadata(), entry.due(), entry.evictable()));
+            });
+        }
+
         // AION runs with compact object headers, which save a sixth. The JVM of the tests does not.
         double heap = (usedHeap() - before) * 5.0 / 6;
         double json = bench.state.entries().entrySet().stream()
@@ -57,7 +66,7 @@ class StateSizeTest {
         assertThat(bench.state.size.redisBytes() / json).as("estimate / JSON").isBetween(0.9, 1.4);
     }
 
-    private static byte[] json(Map<String, Object> metadata) {
+    private static byte[] json(Map<String, ? extends @Nullable Object> metadata) {
         return KanbanCodec.toJson(Kanban.of(metadata), KanbanLimits.GRPC);
     }
 
