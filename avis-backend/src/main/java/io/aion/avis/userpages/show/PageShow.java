@@ -14,6 +14,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Semaphore;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -28,6 +29,12 @@ public final class PageShow {
      * so each wake-up gets fresh data.
      */
     private static final Duration CACHE_TIME = Duration.ofMillis(250);
+
+    /**
+     * Limits how many pages with tiles or rows render at once. In a flood of alarms, they would otherwise occupy all
+     * carriers of the virtual threads, on which the rules receive and send.
+     */
+    private static final Semaphore RENDER_PERMITS = new Semaphore(2);
 
     private final UserPage page;
     private final PipelineAccess pipeline;
@@ -67,12 +74,18 @@ public final class PageShow {
         if (page.repeats().isEmpty()
                 || System.nanoTime() - cachedAtNanos >= CACHE_TIME.toNanos()
                 || (hasAllAlarms && fullJson.isEmpty())) {
-            JsonNode dashboard = new ShowJson(pipeline, controls, alarms, clock.millis())
-                    .render(page)
-                    .put("revision", revision);
-            fullJson = hasAllAlarms ? encode(dashboard) : "";
-            shortJson = AlarmFlood.shorten(dashboard) || !hasAllAlarms ? encode(dashboard) : fullJson;
-            cachedAtNanos = System.nanoTime();
+            int permits = page.repeats().isEmpty() ? 0 : 1;
+            RENDER_PERMITS.acquireUninterruptibly(permits);
+            try {
+                JsonNode dashboard = new ShowJson(pipeline, controls, alarms, clock.millis())
+                        .render(page)
+                        .put("revision", revision);
+                fullJson = hasAllAlarms ? encode(dashboard) : "";
+                shortJson = AlarmFlood.shorten(dashboard) || !hasAllAlarms ? encode(dashboard) : fullJson;
+                cachedAtNanos = System.nanoTime();
+            } finally {
+                RENDER_PERMITS.release(permits);
+            }
         }
         return hasAllAlarms ? fullJson : shortJson;
     }
