@@ -65,5 +65,5 @@ def simulation_classpath() -> str:
 def simulate(mutation: Mutation, folder: Path, classpath: str) -> str:
     """Returns the first failure with the expected prefix that the change causes in the simulation of edits, or an empty string."""
     compile_into(mutation, folder, classpath)
-    java = [jdk_tool("java"), "-XX:+UseSerialGC", "-cp", f"{folder}:{classpath}"]
+    java = [str(jdk_tool("java")), "-XX:+UseSerialGC", "-cp", f"{folder}:{classpath}"]
     return subprocess.check_output([*java, "io.aion.broker.topology.EditFaultSearch", mutation.cases], cwd=folder, text=True).strip()
