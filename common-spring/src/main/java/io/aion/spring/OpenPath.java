@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.regex.Pattern;
 
 /**
- * Exempts a path from the API token. Use this only for an operation that another protocol already offers without a
+ * Exempts a path from the API token. Use this only for an operation that microservices need, because they have no
  * token. A service declares each open path as a bean. Host, origin and size are still checked.
  *
  * @param prefix a path prefix that ends with a slash, such as {@code /api/static/}, or else an exact path

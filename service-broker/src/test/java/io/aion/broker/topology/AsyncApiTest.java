@@ -89,6 +89,7 @@ class AsyncApiTest {
                         "correlation-id",
                         "app-id",
                         TrailHeaders.PARENT,
+                        TrailHeaders.FROM_DEVICE,
                         TrailHeaders.INSTANCE_NUMBER,
                         TrailHeaders.SENT,
                         TrailHeaders.ENTERED,
