@@ -33,7 +33,7 @@ public record SpillObservation(
         Set<String> stuckQueues,
         Predicate<String> mayHavePayloads) {
 
-    /** What the pump does with kanban that the receiver can't take yet. */
+    /** How a spill (a receiver's disk buffer) handles the kanban that the receiver can't accept yet. */
     public enum SurplusPolicy {
         /** Stores them in packs. */
         PACK,

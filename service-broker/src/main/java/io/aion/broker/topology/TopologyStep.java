@@ -30,7 +30,7 @@ import java.util.function.BooleanSupplier;
 public final class TopologyStep {
 
     /**
-     * The desired and the observed state.
+     * The input of one step: the topology that services.yml requires, and the one that RabbitMQ has.
      *
      * @param file the file in effect, or empty until one is known. Nothing is deleted meanwhile
      * @param loads the load of each queue, by name
@@ -45,7 +45,7 @@ public final class TopologyStep {
             boolean isPartial,
             boolean isBlocked) {}
 
-    /** What the pass does after a step. */
+    /** The action that the caller must take after a step. */
     public enum Next {
         /** Observes again at once. */
         REPEAT,
